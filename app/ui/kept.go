@@ -15,7 +15,8 @@ import (
 // How many pages are kept out of sight. The oldest list makes way, but a draft never does.
 const listsKept, draftsKept = 3, 3
 
-// Resumer is a [Closer] that can be shown again. Any other Closer is never kept.
+// Resumer is a Screen that is told when it is shown again, so that a form can refill what the user has not changed.
+// A [Closer] is only kept if it is a Resumer too.
 type Resumer interface{ Resumed() }
 
 // keptPage is a page that the user has left and may return to. It hears of no changes until then.

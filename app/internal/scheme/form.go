@@ -66,6 +66,20 @@ func newForm(desk ui.Desk, stored details) *form {
 	return f
 }
 
+// refill brings the answers that have not been edited up to date.
+func (f *form) refill(stored details) {
+	f.stored = stored
+	f.showWhoPays()
+	for _, newer := range newForm(f.desk, stored).questions {
+		for _, q := range f.questions {
+			if q.Label == newer.Label && q.was != newer.was && !q.edited() {
+				q.input.SetText(newer.was)
+				q.was = newer.was
+			}
+		}
+	}
+}
+
 func (f *form) ask(label, hint, was string, save func(string) (marketplace.Command, error)) *question {
 	q := &question{input: xwidget.NewTextField(""), save: save}
 	q.input.SetText(strings.Join(strings.Fields(was), " "))

@@ -99,8 +99,7 @@ func (s *screen) load() {
 			s.header.SetActions(xwidget.NewButton(xwidget.Primary, "Save details", s.form.save))
 			defer s.Shown()
 		case err == nil: // what has been typed stays
-			s.form.stored = d
-			s.form.showWhoPays()
+			s.form.refill(d)
 		}
 		s.page.Refresh()
 	})

@@ -12,6 +12,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/layout"
 
+	"settle.example/settle/app/internal/refill"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
@@ -29,7 +30,7 @@ type form struct {
 	facts    marketplace.ArrivalFacts
 	personal marketplace.Personal
 	spoken   []string
-	touched  bool
+	inputs   refill.Inputs
 	saving   bool                        // so that a second press does not add the person twice
 	reported *marketplace.ArrivalMessage // the email about a changed flight that the user is entering
 
@@ -41,10 +42,10 @@ type form struct {
 	first   *xwidget.Field
 	summary *xwidget.ErrorSummary
 
-	refusable  map[string]*xwidget.Field     // by the name that a command's error gives
-	typed      map[*xwidget.TextField]string // what each input held at first
-	named      map[string]*xwidget.Field     // those that a button can open the form at
+	refusable  map[string]*xwidget.Field // by the name that a command's error gives
+	named      map[string]*xwidget.Field // those that a button can open the form at
 	flightFold *xwidget.Details
+	folds      []*xwidget.Details
 	onlyAbroad []fyne.CanvasObject // hidden for someone who is already in the UK
 }
 
@@ -72,11 +73,14 @@ func (s *screen) editWith(d marketplace.ArrivalDetail, reported *marketplace.Arr
 		d.Route, d.Nights = marketplace.RouteInternational, 28
 	}
 	f := &form{s: s, id: d.Arrival, was: d.Seen(), reported: reported}
-	f.facts, f.personal, f.spoken = f.was.Facts, f.was.Personal, f.was.Facts.Languages
+	if s.form != nil {
+		f.inputs = s.form.inputs.Next()
+	}
+	f.facts, f.personal = f.was.Facts, f.was.Personal
+	f.spoken = refill.List(&f.inputs, f.was.Facts.Languages, func() []string { return f.spoken })
 	f.named = map[string]*xwidget.Field{}
-	f.typed = map[*xwidget.TextField]string{}
 	fields := f.fields()
-	f.summary, f.touched = xwidget.NewErrorSummary(f.checked...), false
+	f.summary = xwidget.NewErrorSummary(f.checked...)
 	s.form = f
 	header := xwidget.NewPageHeader(title, "Your trust’s leads and the coordinators can see these details. "+
 		"Hosts and volunteers get some of them.", f.buttons(verb)...)
@@ -118,6 +122,7 @@ func (f *form) fields() fyne.CanvasObject {
 	f.flightFold = f.flight()
 	f.onlyAbroad = append(f.onlyAbroad, f.flightFold)
 	room, background := f.room(), f.background()
+	f.folds = []*xwidget.Details{f.flightFold, room, background}
 	dates := f.dates(day, clock) // last, because it overrules the other fields
 	card := xwidget.NewCard(xwidget.VBox(look.Space16,
 		pair(f.first, family), pair(group, workplace), dates, pair(phone, email),
@@ -150,7 +155,7 @@ func fold(title string, rows ...fyne.CanvasObject) *xwidget.Details {
 	return xwidget.NewDetails(title, xwidget.VBox(look.Space16, rows...))
 }
 
-func (f *form) room() fyne.CanvasObject {
+func (f *form) room() *xwidget.Details {
 	title := "Room needs"
 	if f.id.IsZero() {
 		title += " (" + plural.Of(f.facts.Nights, "night") + " unless you change this)"
@@ -162,7 +167,7 @@ func (f *form) room() fyne.CanvasObject {
 			"a room. Do not include health, faith or immigration details", f.bind(xwidget.NewTextArea(3, 1000), &f.personal.Note)))
 }
 
-func (f *form) background() fyne.CanvasObject {
+func (f *form) background() *xwidget.Details {
 	return fold("Recruitment route, languages and wishes", f.route(),
 		listing.LanguagesField(f.s.desk.Reference(), "Languages they speak", &f.spoken),
 		f.text("Wish about a volunteer", "For example “a woman, please”. "+
@@ -197,9 +202,6 @@ func (f *form) job() (group, workplace *xwidget.Field) {
 	return group, workplace
 }
 
-// guard makes the page warn before it discards what is typed into an input, even half a date.
-func (f *form) guard(input *xwidget.TextField) { f.typed[input] = input.Text() }
-
 // require makes saving fail with a message at the field unless valid returns true.
 func (f *form) require(field *xwidget.Field, message string, valid func() bool) *xwidget.Field {
 	f.checked = append(f.checked, field)
@@ -222,7 +224,7 @@ func (f *form) text(label, hint string, maxLength int, value *string) *xwidget.F
 func (f *form) bind(input *xwidget.TextField, value *string) *xwidget.TextField {
 	input.MaxLength = max(input.MaxLength, utf8.RuneCountInString(*value)) // an import allows longer texts
 	input.SetText(*value)
-	f.guard(input)
+	f.inputs.Text(input)
 	f.readers = append(f.readers, func() { *value = strings.TrimSpace(input.Text()) })
 	return input
 }
@@ -236,8 +238,8 @@ func (f *form) selection(placeholder string, options []xwidget.Option, value *st
 	if *value != "" && !slices.ContainsFunc(options, func(o xwidget.Option) bool { return o.Value == *value }) {
 		options = append(options, xwidget.Option{Value: *value, Label: *value})
 	}
-	input := xwidget.NewSelect(placeholder, options, func(xwidget.Option) { f.touched = true })
-	input.SetValue(*value)
+	input := xwidget.NewSelect(placeholder, options, nil)
+	input.SetValue(refill.Value(&f.inputs, *value, input.Value))
 	f.readers = append(f.readers, func() { *value = input.Value() })
 	return input
 }
@@ -267,8 +269,8 @@ func (f *form) landing() (day, clock *xwidget.Field) {
 	if timed {
 		at.SetText(stored.Format("15:04"))
 	}
-	f.guard(&on.TextField)
-	f.guard(&at.TextField)
+	f.inputs.Text(&on.TextField)
+	f.inputs.Text(&at.TextField)
 	var clockErr error
 	f.readers = append(f.readers, func() {
 		var hour, minute int
@@ -297,7 +299,7 @@ func (f *form) nights() *xwidget.Field {
 	if f.facts.Nights > 0 {
 		input.SetValue(f.facts.Nights)
 	}
-	f.guard(&input.TextField)
+	f.inputs.Text(&input.TextField)
 	var err error
 	f.readers = append(f.readers, func() { f.facts.Nights, err = input.Value() })
 	return f.require(xwidget.NewField("Nights needed", hint, input), "Enter how many nights they need, from 1 to 1,200", func() bool {
@@ -310,7 +312,7 @@ func (f *form) budget() *xwidget.Field {
 	if f.facts.Budget > 0 {
 		input.SetPence(int64(f.facts.Budget))
 	}
-	f.guard(&input.TextField)
+	f.inputs.Text(&input.TextField)
 	var valid bool
 	f.readers = append(f.readers, func() {
 		pence, err := input.Pence()
@@ -324,8 +326,9 @@ func (f *form) needs() *xwidget.Field {
 	for bit := marketplace.Needs(1); bit <= marketplace.NeedNoSmoking; bit <<= 1 {
 		options = append(options, xwidget.Option{Value: bit.Names()[0], Label: bit.Labels()[0]})
 	}
-	input := xwidget.NewCheckGroup(options, true, func([]string) { f.touched = true })
+	input := xwidget.NewCheckGroup(options, true, nil)
 	input.SetValues(f.facts.Needs.Names()...)
+	f.inputs.Ticks(input)
 	f.readers = append(f.readers, func() {
 		for i, o := range options {
 			f.facts.Needs &^= 1 << i
@@ -367,15 +370,6 @@ func (f *form) womensRoom() *xwidget.Field {
 	}
 	return f.choice("Can they have a room for women?", "Some hosts only take women. If you select Yes, Settle also suggests "+
 		"those rooms. This answer is optional and encrypted", "Not recorded", options, &f.personal.WomensRoom)
-}
-
-func (f *form) changed() bool {
-	for input, was := range f.typed {
-		if input.Text() != was {
-			return true
-		}
-	}
-	return f.touched || !slices.Equal(f.spoken, f.was.Facts.Languages)
 }
 
 // refused shows a command's error at its field if it has one, which opens the field's fold.

@@ -36,7 +36,6 @@ func (f *form) airport() (airport, terminal *xwidget.Field) {
 	terminal = xwidget.NewField("Terminal", "This helps the person who is meeting them", f.bind(input, &f.personal.Terminal))
 	choice := f.selection("Select an airport", options, &f.facts.Airport)
 	choice.OnChanged = func(o xwidget.Option) {
-		f.touched = true
 		if was := f.was.Facts.Airport; was != "" && o.Value != was && input.Text() == f.was.Personal.Terminal {
 			input.SetText("")
 		}

@@ -16,8 +16,8 @@ type firstPlans struct {
 }
 
 func (f *form) taxiBooked() *xwidget.Field {
-	taxi := xwidget.NewCheckGroup([]xwidget.Option{{Value: "taxi", Label: "This taxi has been booked"}}, false,
-		func([]string) { f.touched = true })
+	taxi := xwidget.NewCheckGroup([]xwidget.Option{{Value: "taxi", Label: "This taxi has been booked"}}, false, nil)
+	f.inputs.Ticks(taxi)
 	f.readers = append(f.readers, func() { f.plans.taxiBooked = len(taxi.Values()) > 0 })
 	return f.require(xwidget.NewField("Airport pickup", "Leave this blank to find a volunteer later", taxi),
 		"Enter the taxi firm and its phone number",
@@ -30,7 +30,7 @@ func (f *form) date(value marketplace.Date) *xwidget.DateField {
 	if !value.IsZero() {
 		input.SetValue(value.Time())
 	}
-	f.guard(&input.TextField)
+	f.inputs.Text(&input.TextField)
 	return input
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/refill"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -21,7 +22,7 @@ func (f *form) dates(day, clock *xwidget.Field) fyne.CanvasObject {
 	shown := xwidget.Stack()
 	abroad, here := pair(day, clock), pair(start, night)
 	show := func(inUK bool) {
-		f.plans.inUK, f.touched = inUK, true
+		f.plans.inUK = inUK
 		shown.Objects, f.refusable["at"] = []fyne.CanvasObject{abroad}, day
 		toggle := fyne.CanvasObject.Show
 		if inUK {
@@ -34,8 +35,8 @@ func (f *form) dates(day, clock *xwidget.Field) fyne.CanvasObject {
 		shown.Refresh()
 	}
 	box := xwidget.NewCheckBox(resident.Label, show)
-	box.SetChecked(f.s.journey.InUK)
-	show(f.s.journey.InUK)
+	box.SetChecked(refill.Value(&f.inputs, f.s.journey.InUK, func() bool { return box.Checked }))
+	show(box.Checked)
 	return xwidget.VBox(look.Space8, box, shown)
 }
 

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"settle.example/settle/app/internal/parts"
+	"settle.example/settle/app/internal/refill"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
@@ -23,6 +24,7 @@ type questionnaire struct {
 	matchBy   string
 	seen      *marketplace.ArrivalSeen // languages are part of the arrival, not of the answers
 	languages []string
+	inputs    refill.Inputs
 	saving    bool // so that a second press saves nothing
 }
 
@@ -46,19 +48,10 @@ func (q *questionnaire) changes() marketplace.RecordAnswers {
 	return c
 }
 
-func (q *questionnaire) touched() bool {
-	c := q.changes()
-	return c.Buddy != marketplace.WishUnsaid || len(c.Texts) > 0 || q.languagesChanged()
-}
-
-func (q *questionnaire) languagesChanged() bool {
-	return !slices.Equal(q.languages, q.seen.Facts.Languages)
-}
-
 func (q *questionnaire) commands(arrival marketplace.ID) []marketplace.Command {
 	answers := q.changes()
 	answers.Arrival = arrival
-	if !q.languagesChanged() {
+	if slices.Equal(q.languages, q.seen.Facts.Languages) {
 		return []marketplace.Command{answers}
 	}
 	change := marketplace.ChangeArrival{Arrival: arrival, Facts: q.seen.Facts, Personal: &q.seen.Personal, Was: q.seen}
@@ -68,6 +61,7 @@ func (q *questionnaire) commands(arrival marketplace.ID) []marketplace.Command {
 
 func (q *questionnaire) text(field marketplace.Field, question string, input *xwidget.TextField) *xwidget.Field {
 	input.SetText(q.was.Texts[field])
+	q.inputs.Text(input)
 	q.texts[field] = input
 	return xwidget.NewField(question, "", input)
 }
@@ -81,11 +75,18 @@ func (s *screen) askQuestions() {
 	}
 	q := &questionnaire{
 		was: j.Answers, buddy: radios(choices(marketplace.WishNo)[1:], int(j.Answers.Buddy)-1), help: xwidget.NewCheckGroup(kinds, true, nil),
-		texts: map[marketplace.Field]*xwidget.TextField{}, matchBy: j.Answers.Texts[marketplace.FieldMatchBy],
-		seen: s.detail.Seen(), languages: s.detail.Languages,
+		texts: map[marketplace.Field]*xwidget.TextField{}, seen: s.detail.Seen(),
 	}
+	if s.questions != nil {
+		q.inputs = s.questions.inputs.Next()
+	}
+	q.buddy.Selected = refill.Value(&q.inputs, q.buddy.Selected, func() int { return q.buddy.Selected })
+	q.matchBy = refill.Value(&q.inputs, q.was.Texts[marketplace.FieldMatchBy], func() string { return q.matchBy })
+	q.languages = refill.List(&q.inputs, s.detail.Languages, func() []string { return q.languages })
 	q.help.SetValues(q.was.Help()...)
+	q.inputs.Ticks(q.help)
 	called, wrong := xwidget.NewCheckBox("Mark the welcome call as done", nil), xwidget.NewErrorSummary()
+	called.Checked = refill.Value(&q.inputs, false, func() bool { return called.Checked })
 	if call := j.Step("welcome_call"); call == nil || call.Answered() {
 		called.Hide()
 	}

@@ -3,6 +3,7 @@ package arrival
 import (
 	"cmp"
 	"context"
+	"reflect"
 	"slices"
 
 	"fyne.io/fyne/v2"
@@ -10,6 +11,7 @@ import (
 
 	"settle.example/settle/app/internal/notecard"
 	"settle.example/settle/app/internal/parts"
+	"settle.example/settle/app/internal/refill"
 	"settle.example/settle/app/internal/rolehelp"
 	"settle.example/settle/app/internal/warnings"
 	"settle.example/settle/app/look"
@@ -93,9 +95,39 @@ func (s *screen) Reload(marketplace.Change) {
 	}
 }
 
+// Resumed brings a kept form up to date.
+func (s *screen) Resumed() {
+	saving := s.form != nil && s.form.saving || s.questions != nil && s.questions.saving
+	if !s.route.ID.IsZero() && !saving {
+		s.load()
+	}
+}
+
+// editable returns all that the form and the questions show.
+func (r *record) editable() []any {
+	return []any{r.detail.Seen(), r.journey.InUK, r.journey.Days[marketplace.DayStart], r.journey.Answers}
+}
+
+// refill builds the open form again if the record has changed.
+func (s *screen) refill(r record) {
+	if reflect.DeepEqual(r.editable(), s.editable()) {
+		return
+	}
+	s.record = r
+	if earlier := s.form; earlier != nil {
+		s.editWith(r.detail, earlier.reported)
+		for i, fold := range earlier.folds {
+			s.form.folds[i].SetOpen(fold.IsOpen())
+		}
+	} else {
+		s.askQuestions()
+	}
+	s.desk.Toast(refill.Notice, nil)
+}
+
 // Leave warns of unsaved input.
 func (s *screen) Leave() string {
-	if s.form != nil && s.form.changed() || s.questions != nil && s.questions.touched() {
+	if s.form != nil && s.form.inputs.Changed() || s.questions != nil && s.questions.inputs.Changed() {
 		return "You have not saved your changes to this arrival."
 	}
 	return ""
@@ -123,6 +155,9 @@ func (s *screen) load() {
 	},
 		func(r record, err error) {
 			if s.form != nil || s.questions != nil {
+				if err == nil {
+					s.refill(r)
+				}
 				return
 			}
 			if err != nil {

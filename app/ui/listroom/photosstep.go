@@ -3,6 +3,7 @@ package listroom
 import (
 	"context"
 	"crypto/sha256"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -48,6 +49,13 @@ func newPhotosStep(s *screen) *photosStep {
 		"Add photos one at a time, or drag several into this window."),
 		xwidget.Row(look.Space16, p.add, xwidget.Grow(p.count)), p.list)
 	return p
+}
+
+// keepUnsaved takes over the new photos of an earlier copy of the form.
+func (p *photosStep) keepUnsaved(earlier *photosStep) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	maps.Copy(p.bytes, earlier.bytes)
 }
 
 // get returns a photo's bytes, from the unsaved ones or else the store.

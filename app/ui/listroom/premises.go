@@ -91,6 +91,9 @@ func showLaw(box *fyne.Container, notes []marketplace.LawNote) {
 func (p *premisesPart) write(a *answers) {
 	p.offer(a.Supply)
 	p.which.SetValue(a.Declared.Premises.String())
+	if p.hasChanged() {
+		p.since.SetValue(ui.DayOf(a.Declared.Since))
+	}
 	p.shared.SetValue(a.Shared.String())
 	p.writeHome(a)
 }

@@ -8,6 +8,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/refill"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
@@ -20,6 +21,7 @@ type form struct {
 	s       *screen
 	was     *marketplace.OfferDetail // nil for a new one
 	touched bool
+	inputs  refill.Inputs           // of an offer that is being changed
 	saving  bool                    // so that a second press does not make the offer twice
 	picked  []marketplace.OfferKind // in the order of choices
 
@@ -53,6 +55,9 @@ type form struct {
 // edit shows the form, for a new offer or with what one says.
 func (s *screen) edit(d *marketplace.OfferDetail) {
 	f := &form{s: s, was: d}
+	if s.form != nil {
+		f.inputs = s.form.inputs.Next()
+	}
 	s.form = f
 	f.build()
 	title, line, verb := "Offer help", "You can pause or close an offer at any time", "Save offer"
@@ -168,9 +173,9 @@ func (f *form) fill() {
 		}
 		f.note.SetText(d.Note)
 		f.places.SetText(strings.Join(o.Outcodes, ", "))
-		f.airports.show(o.Airports)
+		f.airports.show(refill.List(&f.inputs, o.Airports, func() []string { return f.airports.ticks.Values() }))
 		for i, c := range f.days {
-			c.SetChecked(o.Days&(1<<i) != 0)
+			c.SetChecked(refill.Value(&f.inputs, o.Days&(1<<i) != 0, func() bool { return c.Checked }))
 		}
 		f.capacity.SetValue(o.Capacity)
 		f.seats.SetValue(o.Capacity)
@@ -179,7 +184,12 @@ func (f *form) fill() {
 				field.SetValue(date.Time())
 			}
 		}
-		f.languages = append([]string{}, o.Languages...)
+		f.languages = append([]string{}, refill.List(&f.inputs, o.Languages, func() []string { return f.languages })...)
+		for _, field := range []*xwidget.TextField{
+			f.title, f.note, f.places, &f.capacity.TextField, &f.seats.TextField, &f.from.TextField, &f.until.TextField,
+		} {
+			f.inputs.Text(field)
+		}
 	} else if k, err := marketplace.ParseOfferKind(f.s.route.Get("kind")); err == nil {
 		f.pick(k, true)
 	}

@@ -355,3 +355,19 @@ func TestAnOfferIsErased(t *testing.T) {
 		})
 	}
 }
+
+func TestAKeptOfferShowsWhatChangedMeanwhile(t *testing.T) {
+	desk, d := uitest.New(t), lift()
+	s := offer.New(desk, d, ui.ToID(ui.PageOffer, id(11)))
+	desk.Put(s)
+	uitest.Press(t, desk, "Edit offer")
+	field[*xwidget.NumberField](t, desk.Page(), "Number of passenger seats").SetValue(3)
+	uitest.Find(desk.Page(), func(b *xwidget.Button) bool { return b.Hint == "Remove Polish" }).Tapped(nil)
+	d.offer.Note, d.offer.Facts.Languages, d.offer.Facts.Days = "One suitcase only.", []string{"en", "pl", "fr"}, 0x20
+	uitest.Return(s)
+	expect.Contains(t, s.(ui.Leaver).Leave(), "not saved")
+	uitest.Press(t, desk, "Save changes")
+	facts := d.offer.Facts
+	facts.Capacity, facts.Languages = 3, []string{"en", "fr"}
+	expect.Equal[any](t, desk.Done[0], marketplace.ChangeOffer{Offer: id(11), Facts: facts, Title: d.offer.Title, Note: &d.offer.Note, Was: &d.offer.OfferRow})
+}

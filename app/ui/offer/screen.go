@@ -2,10 +2,12 @@ package offer
 
 import (
 	"context"
+	"reflect"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
+	"settle.example/settle/app/internal/refill"
 	"settle.example/settle/app/internal/rolehelp"
 	"settle.example/settle/app/internal/warnings"
 	"settle.example/settle/app/look"
@@ -75,6 +77,23 @@ func (s *screen) Reload(marketplace.Change) {
 	if s.form == nil {
 		s.load()
 	}
+}
+
+// Resumed builds a kept form again if the offer has changed.
+func (s *screen) Resumed() {
+	f := s.form
+	if f == nil || f.was == nil {
+		return
+	}
+	ui.Load(s.desk.Work(), &s.latest, s.read, func(g pageData, err error) {
+		same := g.offer.Title == f.was.Title && g.offer.Note == f.was.Note && reflect.DeepEqual(g.offer.Facts, f.was.Facts)
+		if err != nil || same || s.form != f || f.saving {
+			return
+		}
+		s.edit(&g.offer)
+		s.form.touch()
+		s.desk.Toast(refill.Notice, nil)
+	})
 }
 
 // Leave warns of unsaved input.

@@ -158,6 +158,14 @@ func (d *Desk) Ask(q ui.Question, yes func()) {
 	}
 }
 
+// Return tells a screen that the user has come back to it, as the shell does for a page that was kept.
+func Return(s ui.Screen) {
+	if resumer, ok := s.(ui.Resumer); ok {
+		resumer.Resumed()
+	}
+	s.(ui.Reloader).Reload(marketplace.Change{})
+}
+
 // Dialog records a dialog.
 func (d *Desk) Dialog(title string, content fyne.CanvasObject, verbs ...ui.Verb) func() {
 	d.Dialogs = append(d.Dialogs, Shown{Title: title, Content: content, Verbs: verbs})

@@ -7,6 +7,7 @@ import (
 	"settle.example/settle/app/internal/autobackup"
 	"settle.example/settle/app/internal/location"
 	"settle.example/settle/internal/feature/backupplan"
+	"settle.example/settle/internal/synced"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -58,6 +59,7 @@ func (c *backupCmd) setUp(e *env, s *sqlite.Store) error {
 			e.warn(plan.Sentence())
 			return err
 		}
+		e.warnOfSyncedRecovery(out.Recovery)
 	}
 	err = e.answer(out, func(p *paper) {
 		if c.Folder != "" {
@@ -75,6 +77,12 @@ func (c *backupCmd) setUp(e *env, s *sqlite.Store) error {
 			"To move the file to a USB stick, run %s.", moveRecoveryLine)
 	}
 	return err
+}
+
+func (e *env) warnOfSyncedRecovery(file string) {
+	if risk := synced.RecoveryRisk(filepath.Dir(file)); risk != "" {
+		e.warn(risk + " Print the file or move it to a USB stick. Then delete it from this folder and its recycle bin.")
+	}
 }
 
 func (e *env) stopBackups(s *sqlite.Store) error {

@@ -86,6 +86,7 @@ func (c *foundCmd) Run(e *env) error {
 			"Separate systems cannot share rooms.")
 	}
 	e.say("The recovery file has been saved as %s. Keep it somewhere safe, away from this computer, and do not share it.", recovery)
+	e.warnOfSyncedRecovery(recovery)
 	return e.answer(struct {
 		System    string `json:"system"`
 		Person    string `json:"person"`

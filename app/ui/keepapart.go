@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/app/internal/location"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/synced"
 	"settle.example/settle/marketplace"
 )
 
@@ -22,19 +23,20 @@ func ShowRecoveryFile(desk Desk, title, file string, done func()) {
 		done()
 		return true
 	}
+	problem := xwidget.NewErrorSummary()
 	buttons := recoveryButtons(desk.Window(), desk.Work(), settingsOf(desk), file, func(moved string, err error) {
-		dismiss()
-		if err != nil {
-			desk.Fail(err)
+		if err != nil { // the dialog stays, so that they can print the file instead
+			problem.Update(marketplace.Sentence(err))
 			return
 		}
+		dismiss()
 		desk.Toast("The recovery file has been moved to "+moved+". Store it somewhere safe, away from this computer.", nil)
 		finish()
 	})
 	advice := xwidget.NewText(xwidget.Body, "You will need the recovery file to restore a backup if this computer is lost. "+
 		"Anyone who has both the file and a backup can read all your data, so keep them separately.\n\n"+
 		"Move the file to a USB stick, or print it and then delete it. The file is saved as "+file+".")
-	dismiss = desk.Dialog(title, xwidget.VBox(look.Space16, advice, buttons), Verb{Text: "Close", Kind: xwidget.Secondary, Do: finish})
+	dismiss = desk.Dialog(title, xwidget.VBox(look.Space16, problem, advice, buttons), Verb{Text: "Close", Kind: xwidget.Secondary, Do: finish})
 }
 
 // noSettings stands in where there is no store, and so no shared folder.
@@ -68,9 +70,17 @@ func recoveryButtons(w fyne.Window, work *Work, s location.Settings, file string
 		xwidget.NewIconButton(xwidget.Secondary, look.IconDownload, "Move to a USB stick", func() {
 			ChooseFolder(w, work, "Choose the USB stick, or a folder on it", func(folder string) {
 				work.Start(func(ctx context.Context) {
-					to, err := location.MoveRecovery(ctx, s, file, folder)
+					to, err := moveRecovery(ctx, s, file, folder)
 					work.Deliver(func() { moved(to, err) })
 				})
 			})
 		}))
+}
+
+// moveRecovery also refuses every synced folder. settlectl only warns of those, so that scripts keep working.
+func moveRecovery(ctx context.Context, s location.Settings, file, folder string) (string, error) {
+	if risk := synced.RecoveryRisk(folder); risk != "" {
+		return "", marketplace.Errorf(marketplace.Refused, "%s Print the file instead, or choose a USB stick.", risk)
+	}
+	return location.MoveRecovery(ctx, s, file, folder)
 }

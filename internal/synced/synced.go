@@ -77,8 +77,18 @@ func By(dir string) string {
 	return ""
 }
 
-// RecoveryRisk says why the recovery file must not be kept in a [Library].
-const RecoveryRisk = "In a Teams or SharePoint folder, anyone in the team could use the recovery file to read everything."
+// RecoveryRisk says why the recovery file should not be kept in dir. It is empty if dir is not synchronised.
+func RecoveryRisk(dir string) string {
+	switch by := By(dir); by {
+	case "":
+		return ""
+	case Library:
+		return "In a Teams or SharePoint folder, anyone in the team could use the recovery file to read everything."
+	default: // a shortcut puts a team's library inside someone's own OneDrive, and looks like any folder there
+		return by + " copies this folder to other computers. " +
+			"If it is a team’s folder, anyone in the team could use the recovery file to read everything."
+	}
+}
 
 // has reports whether folder is this program's root folder.
 func (s *syncer) has(folder string) bool {

@@ -38,7 +38,7 @@ func refuseSharedRecovery(path string) error {
 	if synced.By(filepath.Dir(path)) != synced.Library {
 		return nil
 	}
-	return marketplace.Errorf(marketplace.Refused, "%s Choose somewhere else, such as a USB stick.", synced.RecoveryRisk)
+	return marketplace.Errorf(marketplace.Refused, "%s Choose somewhere else, such as a USB stick.", synced.RecoveryRisk(filepath.Dir(path)))
 }
 
 // suggestedFolder returns the text that suggests a suitable folder.

@@ -25,7 +25,7 @@ func MoveRecovery(ctx context.Context, s Settings, file, folder string) (string,
 	case IsShared(ctx, s, folder):
 		risk = "In the shared folder, any member could use the recovery file to read everything."
 	case synced.By(folder) == synced.Library:
-		risk = synced.RecoveryRisk
+		risk = synced.RecoveryRisk(folder)
 	case hasBackups(folder):
 		risk = "This folder has your backups. Anyone who found the recovery file with them could read everything."
 	default:

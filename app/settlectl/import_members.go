@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/app/internal/location"
 	"settle.example/settle/app/mailmerge"
 	"settle.example/settle/app/replication"
+	"settle.example/settle/internal/cannotsave"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/intake"
 	"settle.example/settle/marketplace/safety"
@@ -32,7 +33,7 @@ func (c *importPeopleCmd) Run(e *env) error {
 			return err
 		}
 		if err := os.MkdirAll(c.Invite, 0o700); err != nil {
-			return marketplace.Errorf(marketplace.Invalid, "The folder %s cannot be created because %s. Choose another folder.", line(c.Invite), writeFailure(err))
+			return marketplace.Errorf(marketplace.Invalid, "%s", line(cannotsave.Folder(c.Invite, err)))
 		}
 		c.afterwards = func(s *sqlite.Store, p *intake.Plan, a *importAnswer) error { return c.invite(e, s, p, a) }
 	}

@@ -13,6 +13,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/cannotsave"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/written"
 )
@@ -45,7 +46,7 @@ type Saved struct {
 // out-of-date one cannot be sent by mistake.
 func (f Folder) Save(ctx context.Context, members []Member) ([]Saved, error) {
 	if err := os.MkdirAll(f.Path, 0o700); err != nil {
-		e := marketplace.Errorf(marketplace.Unavailable, "The folder %s could not be created. Choose a different name or location.", f.Path)
+		e := marketplace.Errorf(marketplace.Unavailable, "%s", cannotsave.Folder(f.Path, err))
 		e.Err = err
 		return nil, e
 	}

@@ -188,6 +188,15 @@ func TestAFailedCopyLeavesNothing(t *testing.T) {
 	}
 }
 
+func TestABlockedFolderIsNotCalledMissing(t *testing.T) {
+	folder := filepath.Join(t.TempDir(), backupplan.Subfolder)
+	blocked := &fs.PathError{Op: "mkdir", Path: folder, Err: fs.ErrNotExist}
+	expect.Contains(t, m.Sentence(explain(folder, blocked)), "security software")
+	expect.NoError(t, os.Mkdir(folder, 0o700))
+	blocked.Path = filepath.Join(folder, "backup.db")
+	expect.Contains(t, m.Sentence(explain(folder, blocked)), "security software")
+}
+
 func TestAHangingFolderIsAbandoned(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		hang := func(func() error) error {

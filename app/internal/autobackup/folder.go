@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"settle.example/settle/app/internal/location"
+	"settle.example/settle/internal/cannotsave"
 	"settle.example/settle/internal/feature/backupplan"
 	"settle.example/settle/internal/rename"
 	"settle.example/settle/internal/synced"
@@ -40,14 +41,14 @@ func watch(ctx context.Context, folder string, work func(alive func() error) err
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
-		err = work(func() error {
+		err = explain(folder, work(func() error {
 			stalled.Reset(patience)
 			return ctx.Err()
-		})
+		}))
 	}()
 	select {
 	case <-done:
-		return cmp.Or(ctx.Err(), explain(folder, err))
+		return cmp.Or(ctx.Err(), err)
 	case <-stalled.C:
 		stuck.Store(folder, true)
 		go func() {
@@ -64,14 +65,9 @@ func explain(folder string, err error) error {
 	if _, worded := errors.AsType[*marketplace.Error](err); worded || err == nil {
 		return err
 	}
-	advice := "Check that it is a folder, and that its drive is not full or read-only."
-	switch {
-	case errors.Is(err, fs.ErrNotExist):
-		advice = "The folder is missing. Connect its drive, or choose a folder again."
-	case errors.Is(err, fs.ErrPermission):
-		advice = "You do not have permission to save files there. Choose another folder."
-	case errors.Is(err, os.ErrDeadlineExceeded):
-		advice = "The folder is not responding. Check your connection, or choose another folder."
+	advice := "The folder is not responding. Check your connection, or choose another folder."
+	if !errors.Is(err, os.ErrDeadlineExceeded) { // looking at such a folder would hang too
+		advice = cannotsave.In(folder, err)
 	}
 	e := marketplace.Errorf(marketplace.Unavailable, "Settle cannot save a backup in %s. %s", folder, advice)
 	e.Err = err

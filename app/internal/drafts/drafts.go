@@ -15,6 +15,7 @@ import (
 	"unicode"
 
 	"settle.example/settle/app/internal/wholefile"
+	"settle.example/settle/internal/cannotsave"
 	"settle.example/settle/internal/eml"
 	"settle.example/settle/internal/webmail"
 	"settle.example/settle/marketplace"
@@ -41,8 +42,8 @@ func Save(ctx context.Context, folder string, all []notice.Draft, agreements ...
 	if files, _ := os.ReadDir(folder); len(files) > 0 {
 		return marketplace.Errorf(marketplace.Invalid, "The folder %s is not empty. Choose a new folder.", folder)
 	}
-	if os.MkdirAll(folder, 0o700) != nil {
-		return marketplace.Errorf(marketplace.Unavailable, "The folder %s could not be created. Choose a different name or location.", folder)
+	if err := os.MkdirAll(folder, 0o700); err != nil {
+		return marketplace.Errorf(marketplace.Unavailable, "%s", cannotsave.Folder(folder, err))
 	}
 	var emails []webmail.Email
 	for _, d := range all {

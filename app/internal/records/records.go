@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/cannotsave"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
@@ -57,11 +58,14 @@ type export struct {
 
 // Save writes the files into a new or empty folder. It first records the export in the access log.
 func Save(ctx context.Context, store Store, folder string, o Options) (Saved, error) {
-	if entries, err := os.ReadDir(folder); len(entries) > 0 {
+	entries, err := os.ReadDir(folder)
+	if len(entries) > 0 {
 		return Saved{}, marketplace.Errorf(marketplace.Refused, "%s already contains files. Choose a new folder.", folder)
-	} else if err != nil && os.Mkdir(folder, 0o700) != nil {
-		return Saved{}, marketplace.Errorf(marketplace.Invalid, "The folder %s cannot be created. "+
-			"Check that you have permission to save there, or choose another folder.", folder)
+	}
+	if err != nil {
+		if err := os.Mkdir(folder, 0o700); err != nil {
+			return Saved{}, marketplace.Errorf(marketplace.Invalid, "%s", cannotsave.Folder(folder, err))
+		}
 	}
 	x := &export{Options: o, store: store, Saved: Saved{Rows: map[string]int{}}}
 	readers := []func(context.Context) error{x.readRooms, x.readArrivals, x.readOffers, x.readDirectory}

@@ -6,10 +6,10 @@ import (
 	"context"
 	"errors"
 	"io"
-	"io/fs"
 	"os"
 	"path/filepath"
 
+	"settle.example/settle/internal/cannotsave"
 	"settle.example/settle/internal/filekind"
 	"settle.example/settle/internal/rename"
 	"settle.example/settle/marketplace"
@@ -86,25 +86,5 @@ func advice(path string, err error) string {
 	if e, ok := errors.AsType[*marketplace.Error](err); ok {
 		return e.Message
 	}
-	switch folder := filepath.Dir(path); {
-	case isFolder(path):
-		return "There is already a folder with that name. Choose another name."
-	case errors.Is(err, fs.ErrPermission):
-		return "You do not have permission to save in " + folder + ", or the file is open in another program. " +
-			"Close the file or choose another folder."
-	case !isFolder(folder):
-		return "The folder " + folder + " does not exist. Create it or choose another folder."
-	case errors.Is(err, fs.ErrNotExist): // this is how Defender's Controlled Folder Access refuses
-		return "Your computer’s security software may have stopped Settle saving in " + folder + ". " +
-			"Choose another folder, or ask IT to allow Settle."
-	}
-	if _, renaming := errors.AsType[*os.LinkError](err); renaming {
-		return "The file may be open in another program. Close it or choose another name."
-	}
-	return "Check that the disk is not full or read-only, or choose another folder."
-}
-
-func isFolder(path string) bool {
-	info, err := os.Stat(path)
-	return err == nil && info.IsDir()
+	return cannotsave.File(path, err)
 }

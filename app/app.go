@@ -146,6 +146,7 @@ func (a *App) Run() {
 	a.window.SetContent(firstrun.Opening())
 	a.fyne.Lifecycle().SetOnStarted(func() {
 		keepOnScreen(a.window)
+		keepOnScreenWhenRescaled(a.window)
 		a.startBackground(running)
 		a.start()
 		a.startReading(running)

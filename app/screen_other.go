@@ -16,6 +16,8 @@ func workArea() (room image.Point, dpi int) { return room, 0 }
 
 func keepOnScreen(fyne.Window) {}
 
+func keepOnScreenWhenRescaled(fyne.Window) {}
+
 func yieldForeground() {}
 
 func systemContrast() (high bool, mode look.Mode) { return false, look.System }

@@ -2,6 +2,7 @@ package app
 
 import (
 	"image"
+	"os"
 	"testing"
 
 	"fyne.io/fyne/v2"
@@ -20,11 +21,25 @@ func TestTheFirstWindowFitsAtEveryScale(t *testing.T) {
 func TestAWindowIsMovedOntoTheScreen(t *testing.T) {
 	area := image.Rect(0, 40, 1920, 1080)
 	for window, want := range map[image.Rectangle]image.Rectangle{
-		image.Rect(50, 50, 850, 650):    image.Rect(50, 50, 850, 650),
-		image.Rect(78, 78, 1998, 1118):  area,
-		image.Rect(-1900, 0, -900, 600): image.Rect(0, 40, 1000, 640),
-		image.Rect(0, 0, 4000, 600):     image.Rect(0, 40, 1920, 640),
+		image.Rect(50, 50, 850, 650):     image.Rect(50, 50, 850, 650),
+		image.Rect(78, 78, 1998, 1118):   area,
+		image.Rect(-1900, 0, -900, 600):  image.Rect(0, 40, 1000, 640),
+		image.Rect(0, 0, 4000, 600):      image.Rect(0, 40, 1920, 640),
+		image.Rect(300, 140, 2220, 1340): area, // 1280 by 800, once the scale is 150%
 	} {
 		expect.Equal(t, within(window, area), want)
+	}
+}
+
+// The driver is only compiled for Windows, and a method that it lacked would be ignored without an error.
+func TestTheWindowsDriverReportsANewScale(t *testing.T) {
+	for file, want := range map[string]string{
+		"../packaging/windows/_fyne/driver/glfw/settle_windows.go": "func (w *window) SetOnRescaled(f func())",
+		"../scripts/fyne.sh": "w.resizeForScale(newWidth, newHeight)",
+		"screen_windows.go":  "interface{ SetOnRescaled(func()) }",
+	} {
+		source, err := os.ReadFile(file)
+		expect.NoError(t, err)
+		expect.Contains(t, string(source), want)
 	}
 }

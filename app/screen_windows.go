@@ -99,6 +99,13 @@ func keepOnScreen(w fyne.Window) {
 	})
 }
 
+// keepOnScreenWhenRescaled needs the driver in packaging/windows, which other builds lack.
+func keepOnScreenWhenRescaled(w fyne.Window) {
+	if patched, ok := w.(interface{ SetOnRescaled(func()) }); ok {
+		patched.SetOnRescaled(func() { keepOnScreen(w) })
+	}
+}
+
 // yieldForeground lets the open window come to the front. Windows allows that only to the program started last.
 func yieldForeground() { callUser32("AllowSetForegroundWindow", anyProcess) }
 

@@ -43,6 +43,8 @@ hook ../../../widget/entry.go 'if settings.ShowAnimations() {' 'if false {'
 # Fyne only rescales a visible window that moves, so it misses a change in Settings, and docking while in the tray.
 hook window_desktop.go '// other platforms handle this using older APIs' 'w.followScale()'
 hook window.go 'func (w *window) doShowAgain() {' 'func (w *window) doShowAgain() { defer w.followScale()'
+# A larger scale would push the window past the edges of the screen, even if it is maximised.
+hook window_desktop.go 'w.viewport.SetSize(newWidth, newHeight)' 'w.resizeForScale(newWidth, newHeight)'
 
 # Setting the theme of a window that has never been shown, as with --background, would crash.
 hook window_windows.go '== "windows" {' '== "windows" && w.view() != nil {'

@@ -5,6 +5,8 @@ package glfw
 import (
 	"unsafe"
 
+	"github.com/go-gl/glfw/v3.4/glfw"
+
 	settle "fyne.io/fyne/v2/internal/settle/painter"
 )
 
@@ -37,4 +39,24 @@ func (w *window) followScale() {
 		return
 	}
 	w.canvas.reloadScale()
+}
+
+// onRescaled belongs to Settle's only window.
+var onRescaled = func() {}
+
+// SetOnRescaled has f called after a new scale has resized the window.
+func (w *window) SetOnRescaled(f func()) { onRescaled = f }
+
+// resizeForScale gives the window its size at a new scale. A maximised window keeps its size, and only its content changes.
+func (w *window) resizeForScale(width, height int) {
+	oldWidth, oldHeight := w.viewport.GetSize()
+	if w.viewport.GetAttrib(glfw.Maximized) == glfw.True {
+		w.processResized(oldWidth, oldHeight)
+		return
+	}
+	w.viewport.SetSize(width, height)
+	// Fyne also calls this for a window that is dragged between screens of the same scale, which must not jump.
+	if grew := width > oldWidth+1 || height > oldHeight+1; grew && w.viewport.GetAttrib(glfw.Iconified) == glfw.False {
+		onRescaled()
+	}
 }

@@ -21,9 +21,15 @@ type Landing struct {
 }
 
 // WriteCalendar writes the landings as private events, because colleagues often share calendars. UIDs last and SEQUENCE
-// rises, so that a later file can update the events of an earlier one.
+// rises, so that a later file can update the events of an earlier one. Classic Outlook opens a separate calendar instead.
 func (l List) WriteCalendar(w io.Writer, me marketplace.Me, now time.Time) error {
 	var lines []string
+	// The ID lets a later file replace that calendar. MS-OXCICAL 2.1.3.1.1.17 and 18 forbid both lines for a single event.
+	if len(l.Landings) > 1 {
+		id := sha256.Sum256([]byte(me.Person.String() + "/landings"))
+		lines = append(lines, "X-WR-CALNAME:Settle landings", fmt.Sprintf("X-WR-RELCALID:settle-%x", id[:16]))
+	}
+	description := "Saved on " + marketplace.DateOf(now).Long() + ". " + CalendarWarning + " Check the time in Settle."
 	for _, landing := range l.Landings {
 		title := landing.Name + " lands"
 		if me.Rehearsal {
@@ -34,7 +40,7 @@ func (l List) WriteCalendar(w io.Writer, me marketplace.Me, now time.Time) error
 			"DTSTAMP:"+now.UTC().Format(ical.Instant), fmt.Sprint("SEQUENCE:", now.Unix()/60))
 		lines = append(lines, landing.times()...)
 		lines = append(lines, "SUMMARY:"+ical.Escape(title), "LOCATION:"+ical.Escape(landing.Where),
-			"DESCRIPTION:"+CalendarWarning+" Check the time in Settle.", "CLASS:PRIVATE", "TRANSP:TRANSPARENT", "END:VEVENT")
+			"DESCRIPTION:"+description, "CLASS:PRIVATE", "TRANSP:TRANSPARENT", "END:VEVENT")
 	}
 	return ical.Write(w, "PRODID:-//Settle//Landings//EN", lines)
 }

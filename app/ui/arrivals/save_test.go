@@ -73,5 +73,6 @@ func TestLandingsGoIntoALeadsCalendar(t *testing.T) {
 		expect.Contains(t, string(calendar), line)
 	}
 	expect.Lacks(t, string(calendar), "Eve")
+	expect.Contains(t, string(calendar), "DESCRIPTION:Saved on "+m.DateOf(desk.Now()).Long())
 	expect.Equal(t, desk.Exports, []accesslog.Export{{File: accesslog.ArrivalList, People: 3}})
 }

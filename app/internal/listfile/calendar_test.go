@@ -1,0 +1,31 @@
+package listfile_test
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"settle.example/settle/app/internal/listfile"
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace"
+)
+
+func TestALeadsCalendarKeepsItsID(t *testing.T) {
+	write := func(lead byte, day, landings int) string {
+		var list listfile.List
+		now := time.Date(2027, 3, day, 9, 0, 0, 0, time.UTC)
+		for i := range landings {
+			list.Landings = append(list.Landings, listfile.Landing{Arrival: marketplace.ID{byte(i)}, At: marketplace.InstantOf(now)})
+		}
+		var file strings.Builder
+		expect.NoError(t, list.WriteCalendar(&file, marketplace.Me{Actor: marketplace.Actor{Person: marketplace.ID{lead}}}, now))
+		return file.String()
+	}
+	idOf := regexp.MustCompile(`X-WR-RELCALID:\S+`).FindString
+	first := write(1, 2, 2)
+	expect.Contains(t, first, "X-WR-CALNAME:Settle landings\r\n"+idOf(first)+"\r\nBEGIN:VEVENT")
+	expect.Equal(t, idOf(write(1, 3, 3)), idOf(first))
+	expect.Lacks(t, write(2, 2, 2), idOf(first))
+	expect.Lacks(t, write(1, 2, 1), "X-WR-")
+}

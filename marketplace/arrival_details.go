@@ -3,6 +3,8 @@ package marketplace
 import (
 	"regexp"
 	"strings"
+
+	"settle.example/settle/marketplace/written"
 )
 
 // EditPersonal changes some of an arrival's personal details, and keeps the rest.
@@ -53,6 +55,33 @@ func (p *Personal) Meeter() (name, phone string) {
 		return "", ""
 	}
 	return p.MetBy, p.MetByPhone
+}
+
+// MeeterHasLeft reports whether the colleague who is to meet them has left. Only a name is recorded, so it is false while
+// any member has that name.
+func (a *Arrival) MeeterHasLeft(v View) (left bool, _ error) {
+	if !a.ArrangedFor(GapPickup) || LandedBy(a.Facts.At) < InstantOf(v.Now()) {
+		return false, nil
+	}
+	opened, err := a.Opened(v.Opened)
+	personal := PersonalOf(opened)
+	name, _ := personal.Meeter()
+	if err != nil || name == "" {
+		return false, err
+	}
+	for _, p := range v.System().Persons {
+		text, err := v.Text(p.Name)
+		if err != nil {
+			return false, err
+		}
+		if written.Fold(text[FieldName]) != written.Fold(name) {
+			continue
+		}
+		if left = v.System().HasLeft(p.ID, 0); !left {
+			break
+		}
+	}
+	return left, nil
 }
 
 // MakesOwnWay reports whether a lead has recorded that nobody needs to meet them.

@@ -39,6 +39,7 @@ const (
 	CauseRedirected                  // the driver has not been told that the guest is going somewhere else
 	CauseLeaving                     // the guest has somewhere else to live well before the stay ends
 	CauseHomeLost                    // the guest's own home fell through
+	CauseReplaced                    // a volunteer has taken over from the transport that was arranged outside Settle
 )
 
 // Span is the half-open time interval [From, Until).

@@ -84,7 +84,7 @@ func (p *plan) replacedDrivers(s Span) (all []Gap) {
 
 // keepBooking returns the way to drop what was arranged outside Settle instead of the booking or pickup.
 func (g *Gap) keepBooking(a *Arrival) []Way {
-	if g.Cause != CauseArranged {
+	if g.Cause != CauseArranged && g.Cause != CauseReplaced {
 		return nil
 	}
 	if g.OfPickup() {

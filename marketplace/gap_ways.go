@@ -51,6 +51,9 @@ func (g *Gap) candidates(v View, a *Arrival) []Way {
 	case GapClosed:
 		return giveBack(ReasonArrivalCancelled)
 	case GapDouble, GapTwoDrivers:
+		if g.Cause == CauseReplaced {
+			return append(g.keepBooking(a), Way{Label: "Cancel the driver", Do: TakeBackPairing{Pairing: g.About, Reason: ReasonAlreadyPlaced}})
+		}
 		return append(giveBack(ReasonAlreadyPlaced), g.keepBooking(a)...)
 	case GapMisfit:
 		return g.misfitWays(v, a)
@@ -64,7 +67,7 @@ func (g *Gap) candidates(v View, a *Arrival) []Way {
 		return append(append(g.proposal(v, a), giveBack(ReasonPlansChanged)...), arranged)
 	case GapPickup:
 		ways := []Way{{Label: "Ask a volunteer", Do: AskVolunteer{Arrival: a.ID, Wanted: OfferPickup}, Open: true}, arranged}
-		if g.Cause == CauseMoved && g.About.IsZero() { // a taxi
+		if (g.Cause == CauseMoved || g.Cause == CauseGone) && g.About.IsZero() { // a taxi or a colleague
 			return []Way{arranged, {Label: "Remove arrangement", Do: Unarrange{Arrival: a.ID, Gap: GapPickup}}}
 		}
 		if g.Cause == CauseMoved {

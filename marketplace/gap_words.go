@@ -40,6 +40,8 @@ func (g Gap) names() (label, words string) {
 		return "Two rooms", "2 rooms booked"
 	case g.Kind == GapCountedTwice:
 		return "Counted twice", "Stays overlap"
+	case g.Cause == CauseReplaced:
+		return "Two drivers", "Earlier pickup not cancelled"
 	case g.Kind == GapTwoDrivers:
 		return "Two drivers", "Extra driver not cancelled"
 	case g.Kind == GapPickup && g.Cause == CauseMoved:

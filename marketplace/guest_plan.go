@@ -15,11 +15,14 @@ type GuestPlan struct {
 	pairings []JourneyPairing
 	imported []Range
 	misfits  []Gap
+
+	meeterLeft bool
 }
 
 // PlanOf works out a guest's plan. It is pure, and only uses the arrival, the time and what has been arranged.
 func PlanOf(in JourneyInput) GuestPlan {
 	p := GuestPlan{arrival: in.Arrival, now: in.Now, beds: in.Beds, pairings: in.Pairings, imported: in.Imported, misfits: in.Misfits}
+	p.meeterLeft = in.MeeterLeft
 	if len(in.Misfits) == 0 {
 		return p
 	}
@@ -317,7 +320,7 @@ func (p *GuestPlan) IsPickup(pairing ID) bool {
 
 // HasHelp reports whether a kind of help is taken care of.
 func (p *GuestPlan) HasHelp(kind OfferKind) bool {
-	taxi := kind == OfferPickup && p.arrival.ArrangedFor(GapPickup)
+	taxi := kind == OfferPickup && p.arrival.ArrangedFor(GapPickup) && !p.meeterLeft
 	return taxi || slices.ContainsFunc(p.help(), func(h JourneyPairing) bool {
 		return h.Kind == kind && h.State == PairingAccepted && !h.Stopped
 	})
@@ -338,6 +341,12 @@ func (p *GuestPlan) Gaps() []Gap {
 		if g.Kind == GapDouble && moving || g.Kind == GapBed && repeats {
 			continue
 		}
+		if driver := p.laterDriver(g); driver != nil {
+			if driver.State != PairingAccepted { // the other transport is needed until they do
+				continue
+			}
+			g.Cause = CauseReplaced
+		}
 		if g.Kind == GapPickup && g.Cause == CauseNone && slices.ContainsFunc(p.pairings, p.isLostDriver) {
 			g.Cause, g.Shows.From = CauseUnavailable, g.Holds.From
 		}
@@ -349,13 +358,29 @@ func (p *GuestPlan) Gaps() []Gap {
 	return p.withTaxi(all)
 }
 
+// laterDriver returns the spare driver of a gap, if they were asked for this landing after other transport was arranged.
+func (p *GuestPlan) laterDriver(g Gap) *PlannedPickup {
+	if g.Kind != GapTwoDrivers || g.Cause != CauseArranged {
+		return nil
+	}
+	for _, h := range p.pairings {
+		if h.Pairing == g.About && h.Asked > p.arrival.taxiSince && !(&plan{arrival: p.arrival}).elsewhere(&h.PlannedPickup) {
+			return &h.PlannedPickup
+		}
+	}
+	return nil
+}
+
 func (p *GuestPlan) isLostDriver(h JourneyPairing) bool {
 	return h.Kind == OfferPickup && h.Stopped && h.expects(Span{From: p.now})
 }
 
-// plainGaps is [GapsOf] with the imported stays, and without drivers who cannot be counted on.
+// plainGaps is [GapsOf] with the imported stays, and without drivers or colleagues who cannot be counted on.
 func (p *GuestPlan) plainGaps() []Gap {
 	arrival := *p.arrival
+	if p.meeterLeft {
+		arrival.Arranged = slices.DeleteFunc(slices.Clone(arrival.Arranged), func(x Arrangement) bool { return x.Gap == GapPickup })
+	}
 	for _, nights := range p.imported {
 		arrival.Arranged = append(slices.Clip(arrival.Arranged), Arrangement{Gap: GapBed, Days: nights})
 	}
@@ -368,15 +393,19 @@ func (p *GuestPlan) plainGaps() []Gap {
 	return GapsOf(&arrival, p.plannedBeds(), pickups)
 }
 
-// withTaxi asks at once about transport that was arranged outside Settle for an earlier flight.
+// withTaxi asks at once about transport that was arranged outside Settle for an earlier flight, or with a leaver.
 func (p *GuestPlan) withTaxi(gaps []Gap) []Gap {
 	hasDriver := slices.ContainsFunc(p.help(), func(h JourneyPairing) bool { return h.Kind == OfferPickup && !h.Stopped })
-	if p.arrival.Closed || hasDriver || !p.arrival.outdatesTaxi() {
+	if p.arrival.Closed || hasDriver || !p.arrival.outdatesTaxi() && !p.meeterLeft {
 		return gaps
 	}
-	gaps = slices.DeleteFunc(gaps, func(g Gap) bool { return g.Kind == GapPickup && g.Cause == CauseNone })
+	cause := CauseMoved
+	if p.meeterLeft {
+		cause = CauseGone
+	}
+	gaps = slices.DeleteFunc(gaps, func(g Gap) bool { return g.Kind == GapPickup && (g.Cause == CauseNone || p.meeterLeft) })
 	until := Span{math.MinInt64, LandedBy(p.arrival.Facts.At)}
-	return append(gaps, Gap{Kind: GapPickup, Cause: CauseMoved, Holds: until, Shows: until})
+	return append(gaps, Gap{Kind: GapPickup, Cause: cause, Holds: until, Shows: until})
 }
 
 // Misdirected returns a gap for each driver whose own computer or emails give a room that the guest must not use. They

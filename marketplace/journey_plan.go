@@ -68,7 +68,8 @@ type JourneyInput struct {
 	Misfits  []Gap   // see [Room.MisfitOf] and [Offer.MisfitOf]
 
 	// Upgraded is when this computer began to phone every guest. Stays that had ended by then start nothing.
-	Upgraded Date
+	Upgraded   Date
+	MeeterLeft bool // see [Arrival.MeeterHasLeft]
 }
 
 // JourneyOf works out one person's plan. No plan is stored, so due days follow the flight. Private steps are left out for a

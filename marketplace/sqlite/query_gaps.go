@@ -69,8 +69,9 @@ func (a *asking) fillArrivalGaps(ctx context.Context, r *marketplace.ArrivalRow,
 		r.BedArranged = r.BedArranged || r.OwnHome
 	}
 	gaps, err := a.shownGaps(ctx, l.row, r)
-	if p := a.plans.rechecked[r.Arrival]; p != nil && !r.BedArranged {
-		r.BedArranged = slices.ContainsFunc(p.Runs(), func(run marketplace.Run) bool { return run.Imported })
+	if p := a.plans.rechecked[r.Arrival]; p != nil {
+		r.BedArranged = r.BedArranged || slices.ContainsFunc(p.Runs(), func(run marketplace.Run) bool { return run.Imported })
+		r.PickupArranged = r.PickupArranged && !p.meeterLeft
 	}
 	for _, g := range gaps {
 		switch {
@@ -122,6 +123,11 @@ func (s *Store) describeBroken(ctx context.Context, broken []brokenPlan) (all []
 		for _, b := range pageOf(broken, maxBroken, 0) {
 			if !b.gap.Shows.Has(a.now) || b.gap.Cause == marketplace.CauseDeclined { // nothing had been agreed
 				continue
+			}
+			known, _ := a.recheck(ctx, b.arrival)
+			sameCause := func(g marketplace.Gap) bool { return g.About == b.gap.About && g.Cause == b.gap.Cause }
+			if b.gap.Kind == marketplace.GapTwoDrivers && known != nil && !slices.ContainsFunc(known.gaps, sameCause) {
+				continue // the lead chose this driver last
 			}
 			if plan := today.BrokenPlan(src, b.arrival, b.gap); src.err == nil {
 				all = append(all, plan)

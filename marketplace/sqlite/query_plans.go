@@ -31,6 +31,7 @@ type recheckedPlan struct {
 	row           int64
 	arrival       *marketplace.Arrival
 	misfits, gaps []marketplace.Gap
+	meeterLeft    bool
 }
 
 // plan returns a guest's plan. It is empty if their record is not here.
@@ -140,18 +141,23 @@ func (a *asking) workOutRechecks(ctx context.Context, only marketplace.ID) error
 	return err
 }
 
-// guestsWithOtherPlans finds those who may have a taxi for an earlier flight, or an imported stay that fills a gap.
+// guestsWithOtherPlans finds those whose transport outside Settle may be out of date, or whose imported stay fills a gap.
 func (a *asking) guestsWithOtherPlans(ctx context.Context, only marketplace.ID) (all []marketplace.ID, _ error) {
 	whose := "?1 IS NULL"
 	if !only.IsZero() {
 		whose = "v.arrival = (SELECT id FROM aggregate WHERE subject = ?1)"
 	}
+	hasLeavers := false
+	for person := range a.sys.Persons {
+		hasLeavers = hasLeavers || a.sys.HasLeft(person, 0)
+	}
 	found, err := collect(ctx, a, `SELECT id, 0 FROM arrival v WHERE `+whose+` AND at > ?2 - 86400 AND arranged <> ''
-			AND max(lands_since, airport_since) > 0
+			AND (max(lands_since, airport_since) > 0 OR ?5 AND char(10) || arranged LIKE '%' || char(10) || {gap: pickup} || ' %'
+				OR EXISTS (SELECT 1 FROM gap g WHERE g.arrival = v.arrival AND g.cause = {cause: arranged}))
 		UNION SELECT v.id, v.at FROM (SELECT 1 FROM statement WHERE kind = ?4 LIMIT 1) CROSS JOIN arrival v
 			CROSS JOIN gap g ON g.arrival = v.arrival
 			WHERE `+whose+` AND v.at < ?2 AND v.closed = 0 AND g.kind = {gap: bed} AND g.starts < ?3 ORDER BY 2`,
-		[]any{orNull(only), a.now, a.today, marketplace.StayImported{}.Kind()},
+		[]any{orNull(only), a.now, a.today, marketplace.StayImported{}.Kind(), hasLeavers},
 		func(l *taskrows.Landing) []any { return []any{&l.Arrival, &l.At} })
 	for i := 0; i < len(found) && err == nil; i++ {
 		var stays []marketplace.Range
@@ -200,7 +206,10 @@ func (a *asking) readPlan(ctx context.Context, guest marketplace.ID, misfits []m
 		return nil, err
 	}
 	in.Misfits = misfits
-	p.arrival, p.GuestPlan = in.Arrival, marketplace.PlanOf(in)
+	if in.MeeterLeft, err = in.Arrival.MeeterHasLeft(trialView{ctx, a}); err != nil {
+		return nil, err
+	}
+	p.arrival, p.meeterLeft, p.GuestPlan = in.Arrival, in.MeeterLeft, marketplace.PlanOf(in)
 	p.gaps = p.Gaps()
 	if a.actsFor(p.arrival.Facts.Org) {
 		var untold []marketplace.Gap

@@ -43,6 +43,13 @@ func (r *reader) gapText(arrival marketplace.ID, gaps []marketplace.Gap) text {
 			t.title = fmt.Sprintf("%s has other transport, but a volunteer is still expecting to collect them", a.Name)
 			t.detail = "Their travel from the airport has been arranged outside Settle. Tell the volunteer not to collect them."
 		}
+		if g.Cause == marketplace.CauseReplaced {
+			t.title = fmt.Sprintf("A volunteer is now collecting %s, so cancel the earlier pickup", a.Name)
+			t.detail = "Phone " + whoCollects(&a) + " to say that they are no longer needed. Then select “Keep the driver”."
+		}
+		if g.Cause == marketplace.CauseReplaced && a.Personal.MakesOwnWay() {
+			t.detail = "They were going to make their own way. Tell them about the volunteer. Then select “Keep the driver”."
+		}
 	case marketplace.GapCountedTwice:
 		t.title = fmt.Sprintf("%s is recorded as staying in 2 rooms from %s", a.Name, g.Nights)
 		t.detail = fmt.Sprintf("Record when they left %s, or correct the dates of the other stay. "+
@@ -333,6 +340,10 @@ func (r *reader) describePickupGap(t *text, a *marketplace.ArrivalRow, g marketp
 			return title, lands + "Check that the driver can still come, or ask another volunteer."
 		}
 	case marketplace.CauseGone, marketplace.CauseCancelled:
+		if g.About.IsZero() {
+			return fmt.Sprintf("%s was to meet %s, but has left", a.Personal.MetBy, a.Name),
+				lands + "Record who will meet them instead, or remove the arrangement and ask a volunteer."
+		}
 		title = fmt.Sprintf("The driver for %s can no longer come", a.Name)
 	default:
 		return r.sayWhen(t, a) + " and has no pickup", lands + "Ask a volunteer to meet them, or arrange a taxi."
@@ -344,12 +355,17 @@ func phoneTheTaxi(a *marketplace.ArrivalRow) string {
 	if a.Personal.MakesOwnWay() {
 		return "Check that they can still make their own way. Then mark the pickup as arranged."
 	}
+	return "Phone " + whoCollects(a) + " with the new flight. Then mark the pickup as arranged."
+}
+
+// whoCollects names the taxi firm or colleague, with their number.
+func whoCollects(a *marketplace.ArrivalRow) string {
 	name, phone := a.Personal.Meeter()
 	firm := cmp.Or(name, a.Personal.Taxi, "the taxi firm, or whoever is collecting them,")
 	if number := cmp.Or(phone, a.Personal.TaxiPhone); number != "" {
 		firm += " on " + number
 	}
-	return "Phone " + firm + " with the new flight. Then mark the pickup as arranged."
+	return firm
 }
 
 // landingText describes someone who lands today and has no urgent task.

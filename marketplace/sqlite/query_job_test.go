@@ -143,7 +143,7 @@ func TestMainJobIsSeenInEveryQuery(t *testing.T) {
 	do(t, s, seen{r, b, date(2026, 12, 8)})
 	c.set(date(2026, 12, 20))
 	today = must[marketplace.Today](t)(s.Today(ctx))
-	expect.Equal(t, taskKinds(t, s), []marketplace.TaskKind{"back_up_work", marketplace.TaskJourneySteps}) // only her call
+	expect.Equal(t, taskKinds(t, s), []marketplace.TaskKind{marketplace.TaskJourneySteps, "back_up_work"}) // only her call
 	expect.NoError(t, s.NoteBackup(ctx, marketplace.Ref{Device: s.Device(), Seq: sure(s.Length(ctx))}))
 	expect.Equal(t, today.StayingNow, 1)
 	expect.Equal(t, today.FreeTonight, 0)

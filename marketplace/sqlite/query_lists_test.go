@@ -265,7 +265,7 @@ func TestManyListingsAreOneTask(t *testing.T) {
 	expect.Equal(t, task.Title, "6 room listings are incomplete")
 	c.now = c.now.AddDate(0, 7, 0)
 	kinds := taskKinds(t, s)
-	if !slices.Equal(kinds, []marketplace.TaskKind{"back_up_work", marketplace.TaskReconfirm, marketplace.TaskCompleteRoom, "review_law"}) {
+	if !slices.Equal(kinds, []marketplace.TaskKind{marketplace.TaskReconfirm, marketplace.TaskCompleteRoom, "review_law", "back_up_work"}) {
 		t.Errorf("half a year later the tasks are %v", kinds)
 	}
 	if today := must[marketplace.Today](t)(s.Today(ctx)); today.FreeTonight != 0 {

@@ -51,12 +51,3 @@ func (r *reader) addCorrectedRent(b booking, c taskrows.Change) {
 		}
 	})
 }
-
-// warnsOfDriver reports whether a task says that an agreed pickup has gone wrong. No other task about the same person
-// says so, so none may take its place.
-func (r *reader) warnsOfDriver(t task) bool {
-	return (t.kind == marketplace.TaskPlaceArrival || t.kind == marketplace.TaskMeetArrival) &&
-		slices.ContainsFunc(r.rows.Gaps, func(g taskrows.Gap) bool {
-			return g.Arrival == t.arrival && g.Kind == marketplace.GapPickup && g.Cause != marketplace.CauseNone
-		})
-}

@@ -34,6 +34,7 @@ const (
 	hiddenRoom
 	tidying
 	news
+	upkeep // backups, which come after anything about a person
 	advice
 	unlisted
 )
@@ -235,11 +236,11 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"booking is delayed by a computer problem", "bookings are delayed by a computer problem"),
 	taskChangesAhead: kind(warning, TopicPeople, "View people",
 		"computer has changes with a future date", "computers have changes with a future date"),
-	taskBackUp: kind(followUp, TopicComputer, "Go to backups",
+	taskBackUp: kind(upkeep, TopicComputer, "Go to backups",
 		"computer has work that is not backed up", "computers have work that is not backed up"),
-	taskCheckBackups: kind(warning, TopicComputer, "Go to backups",
+	taskCheckBackups: kind(upkeep, TopicComputer, "Go to backups",
 		"computer needs its backups checked", "computers need their backups checked"),
-	taskMoveRecovery: kind(warning, TopicComputer, "Go to recovery file",
+	taskMoveRecovery: kind(upkeep, TopicComputer, "Go to recovery file",
 		"recovery file needs to be moved", "recovery files need to be moved"),
 	taskRemoveOld: kind(warning, TopicPeople, "View people",
 		"old computer still has access", "old computers still have access"),

@@ -39,12 +39,13 @@ type Line struct {
 	Count  int
 	Title  string            // "22 people need a bed"
 	Button string            // opens the list
-	Only   *marketplace.Task // the task itself, if there is only one and it is about someone new or their driver
+	Only   *marketplace.Task // the task itself, if only one is not in First
 	People int               // for calls and requests: the hosts or volunteers whom the Requests page lists
 	Named  bool              // Title says that some of the tasks are in First
 	NoBed  bool              // it counts someone who has no bed
 
 	Routine bool // none of its tasks is a warning, so a busy page may fold it
+	Later   bool // all its tasks can wait for a week
 	Unheard bool // it opens the list of [Query.Unheard], whose tasks no other line counts
 }
 
@@ -105,6 +106,8 @@ func (r *reader) rankTasks(tasks []task) {
 			u = tonight
 		case slices.Contains(complaintKinds, t.kind), t.mayHaveLeft:
 			u = complaint
+		case t.kind == taskCheckBackups && r.needsBackup(): // a week's work has no copy
+			u = warning
 		case t.kind == taskMoveGuest && t.due.Date() >= r.today+escalationDays:
 			u = laterMove
 		case t.step != nil && t.call != nil:
@@ -232,6 +235,12 @@ func (r *reader) countGuestsToPhone(named []task) (n int) {
 	return n
 }
 
+// canWait reports whether a task can be left until next week. Finding a bed takes longer than that.
+func (r *reader) canWait(t *task) bool {
+	const week = 7
+	return t.rank >= int(upkeep) || t.rank == int(tidying) || !t.urgent && !t.bedless && t.due.Date() > r.today+week
+}
+
 func (r *reader) summarise() Summary {
 	urgent := r.urgentTasks()
 	first := firstOf(urgent)
@@ -241,7 +250,7 @@ func (r *reader) summarise() Summary {
 	}
 	s.Coming, s.ComingLater = r.listComing()
 	s.NotYet, s.Old = countQuiet(r.quiet, marketplace.QuietNotYet), countQuiet(r.quiet, marketplace.QuietOld)
-	shown, total, named := map[marketplace.TaskKind]int{}, map[marketplace.TaskKind]int{}, map[marketplace.ID]bool{}
+	shown, total := map[marketplace.TaskKind]int{}, map[marketplace.TaskKind]int{}
 	for _, t := range first {
 		if !t.unheard {
 			shown[t.kind]++
@@ -252,14 +261,17 @@ func (r *reader) summarise() Summary {
 		if t.followsBeds() {
 			s.BelowBeds++
 		}
-		named[t.arrival] = !t.arrival.IsZero()
 	}
 	// A lead's other requests are counted as "3 hosts have not answered yet", which would hide their own.
 	leads := r.me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
 	namesGuests := r.brief && r.countGuestsToPhone(first) <= firstShown
+	namesSteps := r.brief && peopleWithSteps(r.tasks, false) == 1
 	needsOwnLine := func(t task) bool {
-		return (leads && t.own || namesGuests && t.phonesGuest()) && !t.isAmong(first)
+		isNamed := leads && t.own || namesGuests && t.phonesGuest() || namesSteps && t.step != nil
+		return isNamed && !t.isAmong(first)
 	}
+	unnamed := map[marketplace.TaskKind]int{} // the place in r.tasks of one that is not in first
+	pressing := map[marketplace.TaskKind]bool{}
 	var leading []task // the first of each kind
 	bedless, own := map[marketplace.TaskKind]bool{}, map[marketplace.TaskKind]int{}
 	firstUnheard := slices.IndexFunc(r.tasks, func(t task) bool { return t.unheard })
@@ -277,6 +289,10 @@ func (r *reader) summarise() Summary {
 		}
 		if total[t.kind] == 0 {
 			leading = append(leading, t)
+		}
+		if !t.isAmong(first) {
+			unnamed[t.kind] = i
+			pressing[t.kind] = pressing[t.kind] || !r.canWait(&t)
 		}
 		if total[t.kind] += max(t.count, 1); t.bedless {
 			bedless[t.kind] = true
@@ -296,7 +312,8 @@ func (r *reader) summarise() Summary {
 			continue
 		}
 		if needsOwnLine(t) {
-			s.Lines = append(s.Lines, Line{Kind: t.kind, Count: 1, Title: k.Headline(1), Only: &r.wordTasks(leading[i : i+1])[0]})
+			only := &r.wordTasks(leading[i : i+1])[0]
+			s.Lines = append(s.Lines, Line{Kind: t.kind, Count: 1, Title: k.Headline(1), Only: only, Later: r.canWait(&t)})
 			continue
 		}
 		if n == shown[t.kind] || isComing(t.kind) {
@@ -313,6 +330,7 @@ func (r *reader) summarise() Summary {
 				line.Button = "View list"
 			}
 		}
+		line.Later = !pressing[t.kind]
 		line.Routine = !line.NoBed && t.rank > int(tonight) && isRoutine(t.kind)
 		if t.kind == marketplace.TaskJourneySteps {
 			line.Title = k.Headline(peopleWithSteps(r.tasks, false))
@@ -323,8 +341,8 @@ func (r *reader) summarise() Summary {
 		if shown[t.kind] > 0 && (r.brief || t.kind == marketplace.TaskPlaceArrival) {
 			line.sayNamed(shown[t.kind])
 		}
-		if n == 1 && (!named[t.arrival] || r.warnsOfDriver(t)) {
-			line.Only, named[t.arrival] = &r.wordTasks(leading[i : i+1])[0], !t.arrival.IsZero()
+		if at := unnamed[t.kind]; n == shown[t.kind]+1 {
+			line.Only = &r.wordTasks(r.tasks[at : at+1])[0]
 		}
 		s.Lines = append(s.Lines, line)
 	}

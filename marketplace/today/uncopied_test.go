@@ -3,7 +3,10 @@ package today_test
 import (
 	"testing"
 
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/today"
 )
 
 func TestWorkWithoutACopy(t *testing.T) {
@@ -14,4 +17,13 @@ func TestWorkWithoutACopy(t *testing.T) {
 		{"a week", with(taskrows.Uncopied{Since: old}), "since 8 January … Choose a backup folder … Sharing"},
 		{"connected just before an update", with(taskrows.Uncopied{Since: old, Connected: morning}), nothing},
 	})
+}
+
+func TestPeopleComeBeforeBackupsUnlessWorkCouldBeLost(t *testing.T) {
+	for since, first := range map[marketplace.Instant]marketplace.TaskKind{at(-1, 9): marketplace.TaskAnswerRequest, at(-8, 9): "check_backups"} {
+		l := newLead()
+		l.rows.Uncopied = taskrows.Uncopied{Since: since, Problem: "The folder is missing."}
+		l.rows.Bookings = []taskrows.Booking{{HostOrg: "RXX", State: marketplace.StateRequested, Deadline: at(6, 22)}}
+		expect.Equal(t, l.agenda(today.Query{Limit: 5}).Tasks[0].Kind, first)
+	}
 }

@@ -2,6 +2,7 @@ package today
 
 import (
 	"cmp"
+	"slices"
 
 	"settle.example/settle/internal/feature/catchup"
 	"settle.example/settle/internal/feature/probable"
@@ -86,8 +87,9 @@ func (r *reader) unheardLines(leading task, named []task) []Line {
 	if shown > 0 && r.brief {
 		line.sayNamed(shown)
 	}
-	if all == 1 {
-		line.Only = &r.wordTasks([]task{leading})[0]
+	if all == shown+1 {
+		at := slices.IndexFunc(r.tasks, func(t task) bool { return t.unheard && !t.isAmong(named) })
+		line.Only = &r.wordTasks(r.tasks[at : at+1])[0]
 	}
 	return []Line{line}
 }

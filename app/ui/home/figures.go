@@ -42,12 +42,12 @@ func (s *screen) schemeTiles(d pageData) fyne.CanvasObject {
 func (s *screen) figures(d pageData) *fyne.Container {
 	roles, tiles := s.desk.Me().Roles, xwidget.VBox(look.Space16)
 	leads := roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
-	where := "at your organisation"
+	where, whose := "at your organisation", " you support"
 	if s.coordinates() {
-		where = "at all trusts"
+		where, whose = "in the scheme", " in the scheme"
 	}
 	if d.counted {
-		tiles.Add(s.stayingTile(d, guests(d.Staying)+" you support"))
+		tiles.Add(s.stayingTile(d, guests(d.Staying)+whose))
 	} else if d.StayingNow > 0 || leads || roles.Has(marketplace.RoleHost) {
 		tiles.Add(s.tile("Staying now", d.StayingNow, guests(d.StayingNow)+" in your bookings", ui.To(ui.PageBookings).Set("state", "arrived").Set("whose", "mine")))
 	}

@@ -19,7 +19,8 @@ func (s *screen) summary(d pageData) fyne.CanvasObject {
 		subtitle += " · " + plural.Of(d.Separate, "thing") + " to do"
 	}
 	s.header.SetTitle(greeting(s.desk.Now(), s.desk.Me().Name), subtitle)
-	s.wide = len(d.ByTrust) > 0 && (d.inUse() || d.NoBed > 0 || len(d.FirstSteps) == 0)
+	leadsOnlyTrust := len(d.ByTrust) == 1 && s.desk.Me().Roles.Has(marketplace.RoleLead)
+	s.wide = len(d.ByTrust) > 0 && !leadsOnlyTrust && (d.inUse() || d.NoBed > 0 || len(d.FirstSteps) == 0)
 	banners := s.banners(d)
 	var cards []fyne.CanvasObject
 	add := func(title string, rows []fyne.CanvasObject) { cards = append(cards, taskCard(title, rows)...) }
@@ -41,9 +42,12 @@ func (s *screen) summary(d pageData) fyne.CanvasObject {
 		add("Get started", steps)
 	}
 	hasTable := s.wide && len(d.ByTrust) > 1
-	if hasTable && len(d.First) > 0 && !s.desk.Me().Roles.Has(marketplace.RoleLead) {
+	switch {
+	case hasTable && len(d.First) > 0 && !s.desk.Me().Roles.Has(marketplace.RoleLead):
 		cards = append(cards, s.otherTasks(d)...)
-	} else {
+	case leads && !s.wide:
+		cards = append(cards, s.weekCards(d)...)
+	default:
 		add("Your tasks", s.kindRows(d))
 	}
 	if !comingFirst {
@@ -147,16 +151,35 @@ func (s *screen) urgentRows(d pageData) []fyne.CanvasObject {
 	return rows
 }
 
-func (s *screen) kindRows(d pageData) (rows []fyne.CanvasObject) {
+func (s *screen) kindRows(d pageData) []fyne.CanvasObject {
+	return append(s.lineRows(d, func(today.Line) bool { return true }), s.linkToAll(d)...)
+}
+
+// weekCards separates a lead's work for this week from the work that can wait.
+func (s *screen) weekCards(d pageData) []fyne.CanvasObject {
+	week := s.lineRows(d, func(l today.Line) bool { return !l.Later })
+	later := s.lineRows(d, func(l today.Line) bool { return l.Later })
+	if len(later) == 0 {
+		return taskCard("This week", append(week, s.linkToAll(d)...))
+	}
+	return append(taskCard("This week", week), taskCard("Other tasks", append(later, s.linkToAll(d)...))...)
+}
+
+func (s *screen) lineRows(d pageData, wanted func(today.Line) bool) (rows []fyne.CanvasObject) {
 	for _, l := range d.Lines {
-		if !isRaised(d.Summary, l) {
+		if wanted(l) && !isRaised(d.Summary, l) {
 			rows = append(rows, s.lineRow(d, l))
 		}
 	}
-	if len(d.Lines) > 1 || d.OlderNews {
-		rows = append(rows, s.linkTo("View all tasks", listRoute(listAll)))
-	}
 	return rows
+}
+
+// linkToAll returns one link, or none if the list would add nothing.
+func (s *screen) linkToAll(d pageData) []fyne.CanvasObject {
+	if len(d.Lines) <= 1 && !d.OlderNews {
+		return nil
+	}
+	return []fyne.CanvasObject{s.linkTo("View all tasks", listRoute(listAll))}
 }
 
 // isRaised reports whether a line goes under Today, where lesser tasks would otherwise come before a missing bed.

@@ -79,3 +79,16 @@ func TestTheTableNeverHidesWhatIsUrgent(t *testing.T) {
 		uitest.Wants(t, page, "Calls to make")
 	}
 }
+
+func TestTheLeadOfTheOnlyTrustGetsALeadsPage(t *testing.T) {
+	desk, d := uitest.New(t), &scheme{}
+	desk.Person.Roles, d.home.ByTrust = m.RoleLead|m.RoleCoordinator, []roster.Trust{{Org: "T0", Name: "Vale NHS Trust"}}
+	d.home.Lines = []today.Line{
+		{Kind: "back_up_work", Only: &m.Task{Kind: "back_up_work", Title: "Back up your work"}, Later: true},
+		{Kind: m.TaskMarkLeft, Only: &m.Task{Kind: m.TaskMarkLeft, Title: "Has Ada left?"}},
+	}
+	desk.Put(home.New(desk, d, ui.To(ui.PageHome)))
+	uitest.Wants(t, desk.Page(), "This week", "Arriving within 7 days")
+	before, _, _ := strings.Cut(uitest.Said(desk.Page()), "Back up your work")
+	expect.Contains(t, before, "Has Ada left?")
+}

@@ -77,6 +77,7 @@ func (a *asking) thoseWhoCame(ctx context.Context, people []traveller, detail su
 				return nil, err
 			}
 		}
+		record.OpenDetails = a.open(ctx)
 		if err := a.readClosing(ctx, t, &record); err != nil {
 			return nil, err
 		}

@@ -10,6 +10,7 @@ import (
 // Record is an arrival as the store holds it.
 type Record struct {
 	marketplace.JourneyInput
+	OpenDetails func(marketplace.Ref) (map[marketplace.Field]string, error) // for who met them
 
 	// The rest is only for a closed record.
 	AddedOn, ClosedOn marketplace.Date
@@ -63,7 +64,7 @@ func (r *Record) Person(detail Detail) (p Person, err error) {
 	return p, err
 }
 
-// steps opens nothing encrypted, so that every computer counts the same.
+// steps opens nothing encrypted, so that every computer counts the same. Only wasMet cannot do without.
 func (r *Record) steps() (Person, error) {
 	in := r.beforeClosing()
 	in.Open = nil
@@ -75,7 +76,27 @@ func (r *Record) steps() (Person, error) {
 	if r.Arrival.Closed && (r.foundHome() || p.Unhoused == r.until()) {
 		p.Unhoused = 0
 	}
-	return p, nil
+	met, err := r.wasMet(j.Step(stepPickup))
+	if met {
+		p.Steps = append(p.Steps, Step{stepPickup, Received})
+	}
+	return p, err
+}
+
+const stepPickup = "pickup_arranged"
+
+// wasMet reports whether a colleague or taxi was there for someone who has landed. Their journey has that as not needed,
+// like making their own way.
+func (r *Record) wasMet(step *marketplace.PlannedStep) (bool, error) {
+	a := r.Arrival
+	isOutside := step != nil && !step.Optional && step.Status == marketplace.StatusNotNeeded && a.ArrangedFor(marketplace.GapPickup)
+	if !isOutside || marketplace.LandedBy(a.Facts.At) > r.Now {
+		return false, nil
+	}
+	fields, err := a.Opened(r.OpenDetails)
+	personal := marketplace.PersonalOf(fields)
+	colleague, _ := personal.Meeter()
+	return colleague != "" || personal.TaxiWords() != "", err
 }
 
 // beforeClosing restores the beds and help that were only cancelled because the person had gone.

@@ -150,3 +150,25 @@ func TestWhoCanCountWishesAndRegistration(t *testing.T) {
 	expect.Len(t, s.people(other, support.Registration), 0)
 	expect.Len(t, s.people(s.coordinator, support.Registration), 0)
 }
+
+func TestAPickupOutsideSettleCountsOnceItHasHappened(t *testing.T) {
+	for name, c := range map[string]struct {
+		pickup m.Personal
+		want   support.Outcome
+	}{
+		"a colleague":   {m.Personal{MetBy: "Nora Field"}, support.Received},
+		"a taxi":        {m.Personal{Taxi: "Wey Cars"}, support.Received},
+		"their own way": {m.Personal{MetBy: m.MetByNobody}, support.NotDue},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newScheme(t)
+			guest := s.add(s.coordinator, m.ArrivalFacts{Org: "RA2", Group: "nurse"})
+			s.Do(s.coordinator, m.Arrange{Arrival: guest, Gap: m.GapPickup})
+			s.Do(s.coordinator, m.EditPersonal{Arrival: guest, Edit: func(p *m.Personal) { p.SetPickup(c.pickup) }})
+			s.Now = s.Now.AddDate(0, 0, 10).Add(-time.Hour)
+			expect.Equal(t, s.people(s.coordinator, support.Steps)[0].Outcome("pickup_arranged"), support.NotDue)
+			s.wait(1)
+			expect.Equal(t, s.people(s.coordinator, support.Steps)[0].Outcome("pickup_arranged"), c.want)
+		})
+	}
+}

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/packscreen"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
@@ -60,4 +61,28 @@ func TestAPackIsSavedAndMarkedWithTheLastConfirmation(t *testing.T) {
 	desk.Dialogs[0].Verbs[1].Do()
 	expect.Equal(t, isSent(), true)
 	uitest.Lacks(t, desk.open(ui.To(ui.PageCallSheet).Set("text", "meera")), "Save 1 email")
+}
+
+func TestAnEmailedPackStaysOnlyUntilItIsNotNeeded(t *testing.T) {
+	for name, ends := range map[string]func(guest m.ID) m.Command{
+		"sent":   func(guest m.ID) m.Command { return m.TickStep{Arrival: guest, Step: m.StepPack, State: m.StepDone} },
+		"erased": func(guest m.ID) m.Command { return m.EraseSubject{Subject: guest} },
+	} {
+		t.Run(name, func(t *testing.T) {
+			d, source, guest := addedGuest(t)
+			_, err := source.Do(t.Context(), m.EditPersonal{Arrival: guest.ID, Edit: func(p *m.Personal) { p.Email = "ancy@example.org" }})
+			expect.NoError(t, err)
+			drafts := func() []string {
+				files, _ := filepath.Glob(filepath.Join(source.Dir(), "outbox", "*", "*.eml"))
+				return files
+			}
+			d.Put(packscreen.New(d, source, ui.ToID(ui.PagePack, guest.ID)))
+			uitest.Press(t, d, "Email pack")
+			uitest.Wants(t, d.Page(), "Ready to send", "Open folder")
+			expect.Len(t, drafts(), 1)
+			_, err = source.Do(t.Context(), ends(guest.ID))
+			expect.NoError(t, err)
+			expect.Len(t, drafts(), 0)
+		})
+	}
 }

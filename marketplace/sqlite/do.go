@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 
+	"settle.example/settle/internal/outbox"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/visibility"
@@ -64,6 +65,9 @@ func (s *Store) do(ctx context.Context, c marketplace.Command, last func(*tx, ma
 	})
 	if err != nil {
 		return marketplace.Receipt{}, err
+	}
+	if tick, ok := c.(marketplace.TickStep); ok && tick.Step == marketplace.StepPack && tick.State == marketplace.StepDone {
+		outbox.Remove(s.dir, tick.Arrival.String())
 	}
 	if len(done.broken) > 0 {
 		r.Broke = s.describeBroken(ctx, s.shownPlans(ctx, done.broken))

@@ -74,7 +74,7 @@ func (t *tx) erasePart(ctx context.Context, row int64) error {
 	if err := t.exec(ctx, `UPDATE part SET state = ?, bytes = NULL WHERE entry = ?`, oplog.Erased, row); err != nil {
 		return err
 	}
-	t.truncate = true
+	t.truncate, t.erased = true, true
 	a, err := t.aggregateRow(ctx, aggregate)
 	if err == nil {
 		t.touch(a)

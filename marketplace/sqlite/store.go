@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"settle.example/settle/internal/feature/delivery"
+	"settle.example/settle/internal/outbox"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/identity"
@@ -122,6 +123,9 @@ func (s *Store) committed(t *tx) {
 	s.expireCopies()
 	if t.meta.members != t.metaBefore.members {
 		s.cache.put(t.system)
+	}
+	if t.erased {
+		outbox.Clear(s.dir)
 	}
 	if t.truncate {
 		s.fields.clear()

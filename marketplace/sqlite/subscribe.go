@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"settle.example/settle/internal/outbox"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite/db"
 )
@@ -212,6 +213,7 @@ func changeOf(changed []changedAggregate) marketplace.Change {
 // Ripen applies the passage of time: it folds future-dated entries that are due, erases expired private parts and
 // performs duties. The same happens with each command, and every minute once there is a subscriber.
 func (s *Store) Ripen(ctx context.Context) error {
+	outbox.Sweep(s.dir, s.now())
 	err := s.write(ctx, func(t *tx) error {
 		if err := t.advanceTime(ctx); err != nil {
 			return err

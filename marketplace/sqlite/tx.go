@@ -53,6 +53,7 @@ type tx struct {
 	large          bool                          // a large transaction
 	catchingUp     bool                          // it appends a backlog
 	anyErased      *bool                         // whether anything was ever erased by request; nil while unknown
+	erased         bool                          // on request, rather than with age
 	truncate       bool                          // something was erased, so the WAL must be truncated
 	membersChanged bool                          // the system was folded: grants may be due
 	joiners        []marketplace.Actor           // devices that joined without that; only their grants may be due

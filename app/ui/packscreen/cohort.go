@@ -278,9 +278,11 @@ func (s *cohortScreen) save() {
 		}
 		return c.Members, nil
 	}
-	saveDrafts(s.desk, name, read, func(folder string, saved []pack.Saved) {
-		s.folder, s.saved = folder, saved
-		s.show()
+	s.desk.Save(chooseFolder, name, func(folder string) {
+		saveDrafts(s.desk, folder, read, func(saved []pack.Saved) {
+			s.folder, s.saved = folder, saved
+			s.show()
+		})
 	})
 }
 

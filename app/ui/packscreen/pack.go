@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/outbox"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/pack"
 )
@@ -23,6 +24,8 @@ type screen struct {
 	pack   *pack.Pack
 	saved  *pack.Saved
 	folder string // where saved is
+
+	inOutbox bool // rather than a folder that the user chose
 
 	folds   parts.Folds
 	choices *choices
@@ -162,10 +165,17 @@ func (s *screen) savedBanner() fyne.CanvasObject {
 	if !s.pack.Arrival.Closed {
 		actions = append(actions, s.markSent(xwidget.Primary))
 	}
-	message := "The draft email and its files are in " + s.folder + ". They are not encrypted, so only send them to " +
-		s.saved.Arrival.Name + ".\n" + pack.DraftAdvice + whyWeb(*s.saved)
-	return xwidget.NewBanner(xwidget.BannerSuccess, "Ready to send", message, actions...)
+	if !s.inOutbox {
+		message := "The pack is in " + s.folder + ". It is not encrypted, so only send it to " + s.saved.Arrival.Name + "."
+		return xwidget.NewBanner(xwidget.BannerSuccess, "Ready to send", message+whyWeb(*s.saved), actions...)
+	}
+	message := "Check the draft email and send it. If you use NHSmail, add [secure] to the subject." + whyWeb(*s.saved)
+	advice := xwidget.NewText(xwidget.Body, "Select “Open folder”. "+pack.DraftAdvice+" "+outboxIsCleared)
+	return xwidget.VBox(look.Space8, xwidget.NewBanner(xwidget.BannerSuccess, "Ready to send", message, actions...),
+		xwidget.NewDetails("If you use webmail, or the draft did not open", advice))
 }
+
+const outboxIsCleared = "Settle deletes the draft when you mark the pack as sent, or after 7 days."
 
 // sentBanner says whether the newcomer has the pack as it is now.
 func (s *screen) sentBanner() fyne.CanvasObject {
@@ -195,15 +205,22 @@ func (s *screen) save() {
 		return
 	}
 	p := *s.pack
-	name := p.FileName() + s.desk.Now().In(marketplace.London).Format("-1504")
-	read := func(context.Context) ([]pack.Member, error) { return []pack.Member{p.WithGaps()}, nil }
-	saveDrafts(s.desk, name, read, func(folder string, saved []pack.Saved) {
-		s.folder, s.saved = folder, &saved[0]
-		s.show()
-		if hasEmail(&p) {
-			ui.OpenSaved(s.desk, filepath.Join(folder, saved[0].Draft))
-		}
-	})
+	saveIn := func(folder string) {
+		read := func(context.Context) ([]pack.Member, error) { return []pack.Member{p.WithGaps()}, nil }
+		saveDrafts(s.desk, folder, read, func(saved []pack.Saved) {
+			s.folder, s.saved = folder, &saved[0]
+			s.show()
+			if hasEmail(&p) {
+				ui.OpenSaved(s.desk, filepath.Join(folder, saved[0].Draft))
+			}
+		})
+	}
+	store, hasOutbox := s.data.(dataFolder)
+	if s.inOutbox = hasOutbox && hasEmail(&p); s.inOutbox {
+		saveIn(outbox.Folder(store.Dir(), p.Arrival.Arrival.String(), s.desk.Now()))
+		return
+	}
+	s.desk.Save(chooseFolder, p.FileName()+s.desk.Now().In(marketplace.London).Format("-1504"), saveIn)
 }
 
 // Help explains the page.
@@ -216,7 +233,7 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "The phone guide", Body: "This web page is attached with the PDF. It is designed for screen readers, and works on a phone with no internet " +
 			"connection. Unlike the PDF, it can also show emoji and languages such as Malayalam, Tamil and Arabic."},
 		{Heading: "After you send the pack", Body: "Select “Mark as sent”. If the person’s flight, room, rent, pickup or support " +
-			"contacts change, Settle will ask you to send a new pack. Settle does not keep a copy of the pack."},
+			"contacts change, Settle will ask you to send a new pack. " + outboxIsCleared},
 		{Heading: "The calendar file", Body: "The calendar file covers the day the person arrives and their first few " +
 			"weeks. It does not include names, addresses or phone numbers. " +
 			"If you send a new file, it updates the events in their calendar. " +

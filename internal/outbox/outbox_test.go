@@ -1,0 +1,23 @@
+package outbox_test
+
+import (
+	"os"
+	"testing"
+	"time"
+
+	"settle.example/settle/internal/outbox"
+	"settle.example/settle/internal/test/expect"
+)
+
+func TestADraftIsKeptForAWeek(t *testing.T) {
+	saved := time.Date(2027, time.March, 1, 9, 0, 0, 0, time.UTC)
+	for days, kept := range map[int]bool{-30: false, 0: true, 6: true, 7: false} {
+		data := t.TempDir()
+		folder := outbox.Folder(data, "ada", saved)
+		expect.NoError(t, os.MkdirAll(folder, 0o700))
+		outbox.Remove(data, "bina")
+		outbox.Sweep(data, saved.AddDate(0, 0, days))
+		_, err := os.Stat(folder)
+		expect.Equal(t, err == nil, kept, days)
+	}
+}

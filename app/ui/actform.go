@@ -45,6 +45,9 @@ func (f ActForm) Show(desk Desk) { f.ShowClosable(desk) }
 // ShowClosable is Show for a dialog with a link or button of its own that closes it.
 func (f ActForm) ShowClosable(desk Desk) (dismiss func()) {
 	d := &actDialog{ActForm: f, desk: desk}
+	if shell, ok := desk.(*Shell); ok {
+		d.errand = shell.errand.takeForm()
+	}
 	d.layOut()
 	verb := Verb{Text: f.Verb, Kind: xwidget.Primary, Do: d.submit}
 	if f.Destructive {
@@ -63,6 +66,7 @@ type actDialog struct {
 	desk    Desk
 	summary *xwidget.ErrorSummary
 	movedIn *movedInPart // nil unless the desk is the shell
+	errand  errand
 	dismiss func()
 	busy    bool // so that a second press runs nothing
 }
@@ -145,9 +149,17 @@ func (d *actDialog) ask(questions []movedin.Question) bool {
 }
 
 func (d *actDialog) succeeded(r marketplace.Receipt) {
+	shell, isShell := d.desk.(*Shell)
+	var page Route
+	if isShell {
+		page = shell.opened
+	}
 	d.dismiss()
 	if d.Done != nil {
 		d.Done(r)
+	}
+	if isShell && shell.opened == page {
+		shell.finish(d.errand)
 	}
 }
 

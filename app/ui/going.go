@@ -30,6 +30,7 @@ func (s *Shell) goTo(r Route, returning bool) {
 		if r != s.current && s.current.Page != PageSpeakUp { // Back must not show the next person that it was opened
 			s.history = append(s.history, s.current)
 			s.history = slices.Delete(s.history, 0, max(0, len(s.history)-historyKept))
+			s.errand.follow(s.current, r, len(s.history))
 		}
 		s.turnTo(r, returning)
 	})
@@ -43,6 +44,9 @@ func (s *Shell) Back() {
 	}
 	s.leave(r, func() {
 		s.history = s.history[:max(0, len(s.history)-1)]
+		if len(s.history) < s.errand.depth {
+			s.errand = errand{}
+		}
 		s.turnTo(r, true)
 	})
 }

@@ -112,6 +112,7 @@ func (s *Shell) Dialog(title string, content fyne.CanvasObject, verbs ...Verb) f
 	for i, v := range verbs {
 		all[i] = xwidget.Verb(v)
 	}
+	s.errand.takeForm()
 	d := xwidget.NewDialog(title, content, all...)
 	d.ShowIn(s.over.canvas())
 	return d.Close
@@ -119,6 +120,7 @@ func (s *Shell) Dialog(title string, content fyne.CanvasObject, verbs ...Verb) f
 
 // Sheet shows content at the right of the page.
 func (s *Shell) Sheet(title string, content fyne.CanvasObject) func() {
+	s.errand.takeForm()
 	sheet := xwidget.NewSheet(title, content)
 	sheet.ShowIn(s.over.canvas())
 	return sheet.Close

@@ -64,6 +64,7 @@ type Shell struct {
 	kept       keptPages
 	screen     Screen
 	history    []Route
+	errand     errand
 	over       overlays
 	userLoad   Latest
 	placesLoad Latest

@@ -1,6 +1,7 @@
 package xwidget
 
 import (
+	"cmp"
 	"slices"
 
 	"fyne.io/fyne/v2"
@@ -41,7 +42,9 @@ type Dialog struct {
 	cross      *Button
 	scroll     *Scroll
 	buttons    []*Button
-	row        *fyne.Container
+	row        *fyne.Container // the buttons, which never scroll
+	top        float32         // where it opened, so that it grows downwards
+	openedIn   fyne.Size
 	inLayout   bool     // guards against a recursive layout
 	sent       []string // what had been typed when a verb last ran
 }
@@ -50,6 +53,28 @@ type Dialog struct {
 func WideBox(gap float32) *fyne.Container { return container.New(&wideBox{vbox{gap: gap}}) }
 
 type wideBox struct{ vbox }
+
+// Foot is for buttons that a [Verb] cannot express. As the last object of a dialog's content, it stays in view.
+func Foot(objects ...fyne.CanvasObject) *fyne.Container {
+	return container.New(&footBox{vbox{gap: look.Space8}}, objects...)
+}
+
+type footBox struct{ vbox }
+
+// splitFoot returns the content that scrolls, and its [Foot] if it has one.
+func splitFoot(content fyne.CanvasObject) (body fyne.CanvasObject, foot *fyne.Container) {
+	box, ok := content.(*fyne.Container)
+	if !ok || len(box.Objects) == 0 {
+		return content, nil
+	}
+	last := len(box.Objects) - 1
+	if foot, ok = box.Objects[last].(*fyne.Container); ok {
+		if _, isFoot := foot.Layout.(*footBox); isFoot {
+			return container.New(box.Layout, box.Objects[:last]...), foot
+		}
+	}
+	return content, nil
+}
 
 // NewDialog returns a hidden dialog. It sorts the verbs so that the most important is rightmost.
 func NewDialog(title string, content fyne.CanvasObject, verbs ...Verb) *Dialog {
@@ -65,8 +90,9 @@ func NewDialog(title string, content fyne.CanvasObject, verbs ...Verb) *Dialog {
 	d.title = NewText(Heading, title)
 	d.heading = newHeading(d.title)
 	d.cross = NewGlyphButton(look.IconClose, "Close", d.cancel)
-	d.scroll = NewScroll(container.New(&heightWatcher{d: d}, Pad(ringWidth, content)))
-	d.row = container.New(&verbRow{})
+	body, foot := splitFoot(content)
+	d.scroll = NewScroll(container.New(&heightWatcher{d: d}, Pad(ringWidth, body)))
+	d.row = cmp.Or(foot, container.New(&verbRow{}))
 	for _, v := range d.Verbs {
 		b := NewButton(v.Kind, v.Text, func() { d.do(v) })
 		d.buttons = append(d.buttons, b)
@@ -187,7 +213,7 @@ func (r *dialogRenderer) Layout(size fyne.Size) {
 	cross := d.cross.MinSize()
 	title := max(cross.Height, HeightFor(d.title, inner-cross.Width-look.Space8))
 	verbs := float32(0)
-	if len(d.buttons) > 0 {
+	if len(d.row.Objects) > 0 {
 		verbs = edge + HeightFor(d.row, inner)
 	}
 	fixed := edge + title + gap + verbs + edge
@@ -198,7 +224,10 @@ func (r *dialogRenderer) Layout(size fyne.Size) {
 	content = max(look.Space24, min(content, size.Height-2*edge-fixed))
 	h := fixed + content
 
-	x, y := (size.Width-w)/2, max(look.Space8, (size.Height-h)*2/5)
+	if d.openedIn != size {
+		d.openedIn, d.top = size, (size.Height-h)*2/5
+	}
+	x, y := (size.Width-w)/2, max(look.Space8, min(d.top, size.Height-h-edge))
 	setBounds(d.background, x, y, w, h)
 	at := y + edge
 	setBounds(d.heading, x+side, at, inner-cross.Width-look.Space8, title)

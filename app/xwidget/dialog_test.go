@@ -314,3 +314,15 @@ func TestADialogAsksBeforeWritingIsLost(t *testing.T) {
 		t.Error("Discard left a dialog open")
 	}
 }
+
+func TestADialogsFootStaysInView(t *testing.T) {
+	w := test.NewTempWindow(t, container.NewStack())
+	w.Resize(fyne.NewSize(700, 500))
+	yes := xwidget.NewButton(xwidget.Primary, "They said yes", nil)
+	script := xwidget.NewText(xwidget.Body, strings.Repeat("A long warning. ", 500))
+	xwidget.NewDialog("Phone Nora", xwidget.VBox(8, script, xwidget.Foot(yes))).ShowIn(w.Canvas())
+	at := fyne.CurrentApp().Driver().AbsolutePositionForObject(yes)
+	if at.Y <= 0 || at.Y+yes.Size().Height > 500 {
+		t.Errorf("the button is at %v in a window that is 500 high", at)
+	}
+}

@@ -2,6 +2,7 @@ package bookcall
 
 import (
 	"context"
+	"slices"
 	"strings"
 
 	"fyne.io/fyne/v2"
@@ -44,10 +45,10 @@ func newCall(desk ui.Desk, source phonecall.Source, who string) *call {
 }
 
 // present replaces whatever the dialog was showing, so that a screen reader announces the new title.
-func (c *call) present(title string, parts ...fyne.CanvasObject) {
+func (c *call) present(title string, buttons fyne.CanvasObject, parts ...fyne.CanvasObject) {
 	c.close()
 	c.busy = false
-	c.content = xwidget.VBox(look.Space8, parts...)
+	c.content = xwidget.VBox(look.Space8, append(parts, buttons)...)
 	c.close = c.desk.Dialog(title, c.content)
 }
 
@@ -62,7 +63,8 @@ func (c *call) showQuestion(n *notice.Notice, cautions caution.List) {
 	c.shown = cautions.Sentences(caution.Read)
 	c.script.Objects = []fyne.CanvasObject{Script(n.Script(c.now())), warnings.Notes(cautions.Notes())}
 	if all := cautions.Warnings().Sentences(caution.Read); len(all) > 0 {
-		c.script.Add(xwidget.NewBanner(xwidget.BannerWarning, "For you only", strings.Join(all, "\n")))
+		warning := xwidget.NewBanner(xwidget.BannerWarning, "For you only", strings.Join(all, "\n"))
+		c.script.Objects = slices.Insert(c.script.Objects, 0, fyne.CanvasObject(warning)) // in view with the answers
 	}
 }
 
@@ -93,6 +95,12 @@ func (c *call) showProblem(err error) {
 func (c *call) end(message string) {
 	c.close()
 	c.desk.Toast(message, nil)
+}
+
+// finish closes the dialog once there is a booking, and returns to the page on which the lead began.
+func (c *call) finish() {
+	c.close()
+	ui.Finished(c.desk)
 }
 
 func (c *call) declined() { c.end("You have recorded that " + c.who + " declined.") }
@@ -129,7 +137,7 @@ func (c *call) heading(before ...fyne.CanvasObject) fyne.CanvasObject {
 }
 
 func answers(buttons ...fyne.CanvasObject) fyne.CanvasObject {
-	return xwidget.Inset(look.Space8, 0, 0, 0, xwidget.Flow(look.Space8, buttons...))
+	return xwidget.Flow(look.Space8, buttons...)
 }
 
 // lastRow ends with the button that closes the dialog.

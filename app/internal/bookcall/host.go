@@ -48,8 +48,8 @@ func (h *hostCall) open() {
 	})
 	no := xwidget.NewButton(xwidget.Secondary, SaidNo, h.decline)
 	missed := xwidget.NewButton(xwidget.Secondary, NoAnswer, h.missed)
-	h.present(phoneTitle(h.s.host), xwidget.Row(look.Space8, xwidget.Grow(h.subtitle), change), h.details, h.script, h.problem,
-		answers(h.yes, no, missed), h.lastRow("Cancel", h.askFirst, h.email))
+	buttons := xwidget.Foot(h.problem, answers(h.yes, no, missed), h.lastRow("Cancel", h.askFirst, h.email))
+	h.present(phoneTitle(h.s.host), buttons, xwidget.Row(look.Space8, xwidget.Grow(h.subtitle), change), h.details, h.script)
 }
 
 // readQuestion follows the form, which stays out of sight unless something is missing or refused.
@@ -148,6 +148,11 @@ func (h *hostCall) accept(confirm bool) {
 		stop = "When the guest agrees, confirm it on the Requests page."
 	}
 	h.answer(answer, func(id marketplace.ID) {
+		if h.stop != "" && !h.s.stay.Instead.IsZero() { // the next step of a move is on its page
+			h.end("You have recorded that " + h.who + " said yes.")
+			h.desk.Go(h.page)
+			return
+		}
 		h.showResult(func(ctx context.Context) (phonecall.Result, error) {
 			return phonecall.AfterHost(ctx, h.source, id, stop)
 		})

@@ -32,12 +32,12 @@ func (s *booking) openPrivateCall(source phonecall.Source) {
 		c.close()
 		s.openBooking()
 	})
-	c.present(phoneTitle(s.host),
+	c.present(phoneTitle(s.host), xwidget.Foot(answers(arranged), c.lastRow("Cancel", anyway)),
 		xwidget.NewText(xwidget.Muted, s.name()+", for "+s.arrival.Name),
 		xwidget.NewText(xwidget.Strong, nights.String()+", "+s.d.Week.Week()),
 		xwidget.NewText(xwidget.Body, "Ask the host to keep these nights free, and not to tell anyone where the guest is."),
 		xwidget.NewBanner(xwidget.BannerWarning, "For you only", strings.Join(s.privateCautions(nights), "\n")),
-		warnings.Notes(s.warnings.Notes), answers(arranged), c.lastRow("Cancel", anyway))
+		warnings.Notes(s.warnings.Notes))
 }
 
 // privateCautions includes those about the host, because marking a bed as arranged checks nothing.

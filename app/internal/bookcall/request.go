@@ -51,13 +51,13 @@ func (s *booking) openRequest() {
 	f.close = s.desk.Dialog(title+" “"+s.name()+"”", f.content, verbs...)
 }
 
-// isOwnRoom reports whether the room can be booked in one step. A move cannot, because the first booking has to end.
+// isOwnRoom reports whether the room belongs to the guest's trust, so that there is nobody to ask.
 func (s *booking) isOwnRoom() bool {
 	org := s.desk.Me().Org
 	if s.arrival != nil {
 		org = s.arrival.Org
 	}
-	return s.d.Facts.BelongsTo(org) && s.stay.Instead.IsZero()
+	return s.d.Facts.BelongsTo(org)
 }
 
 func newRequest(s *booking) *request {
@@ -157,16 +157,25 @@ func (f *request) send(book bool) bool {
 	}
 	var command marketplace.Command = c
 	toast := "You have requested “" + f.s.name() + "” for " + names + "."
-	if book {
+	switch {
+	case book && c.Instead.IsZero():
 		command, toast = marketplace.BookOwnRoom{Room: c.Room, Request: c}, ""
+	case !f.sooner.Hidden && !c.ShortNotice: // the request is refused, and says why
+	case book: // this stops at accepted if the old host would see it
+		command, toast = marketplace.BookByPhone{Request: &c}, ""
 	}
 	shown := caution.Shown(command, slices.Concat(f.ofRoom, f.ofGuests)...)
 	f.s.desk.Try(shown, toast, func(r marketplace.Receipt) {
 		f.sending = false
 		f.close()
 		f.s.finish(r)
-		if book {
+		switch {
+		case !book:
+			ui.Finished(f.s.desk)
+		case c.Instead.IsZero():
 			f.s.sayIfBooked(r)
+		default:
+			f.s.desk.Go(ui.ToID(ui.PageBooking, r.Began[0]))
 		}
 	}, func(err error) {
 		f.sending = false
@@ -213,5 +222,6 @@ func (s *booking) sayIfBooked(r marketplace.Receipt) {
 			words = "” is not booked yet. " + ownroom.Waits
 		}
 		s.desk.Toast("“"+s.name()+words, nil)
+		ui.Finished(s.desk)
 	})
 }

@@ -40,14 +40,18 @@ func (c *call) showResult(read func(context.Context) (phonecall.Result, error)) 
 }
 
 func (c *call) showOutcome(tone look.Tone, tag, words string) {
-	done := xwidget.NewButton(xwidget.Primary, "Done", func() { c.close() })
-	c.present("You have recorded that "+c.who+" said yes", c.heading(xwidget.NewTag(tone, tag)), xwidget.NewText(xwidget.Body, words), answers(done))
+	done := xwidget.NewButton(xwidget.Primary, "Done", c.finish)
+	c.present("You have recorded that "+c.who+" said yes", xwidget.Foot(answers(done)),
+		c.heading(xwidget.NewTag(tone, tag)), xwidget.NewText(xwidget.Body, words))
 }
 
 // showDetails records only the notices on show, so any later news still needs a call.
 func (c *call) showDetails(n *notice.Notice) {
 	told := xwidget.NewButton(xwidget.Primary, Told, func() {
-		c.save(n.Told(c.now()), phonecall.NotRecorded, func(marketplace.Receipt) { c.end("It is booked, and " + c.who + " has been told.") })
+		c.save(n.Told(c.now()), phonecall.NotRecorded, func(marketplace.Receipt) {
+			c.finish()
+			c.desk.Toast("It is booked, and "+c.who+" has been told.", nil)
+		})
 	})
 	email := xwidget.NewButton(xwidget.Secondary, "Email the details", func() { c.emailDetails(n) })
 	if _, suits := n.WithAgreement(); suits {
@@ -55,8 +59,8 @@ func (c *call) showDetails(n *notice.Notice) {
 	}
 	email.Hidden = !canEmail(n.Agreement)
 	c.script = xwidget.VBox(look.Space8, Script(n.ScriptAfterYes(c.now())))
-	c.present("Tell "+givenName(n.Name, c.who)+" who is coming", c.heading(xwidget.NewTag(look.Success, "Booked")), c.script, c.problem,
-		xwidget.Inset(look.Space8, 0, 0, 0, c.lastRow("Later", told, email)), c.nextForGuest())
+	buttons := xwidget.Foot(c.problem, c.lastRow("Later", told, email), c.nextForGuest())
+	c.present("Tell "+givenName(n.Name, c.who)+" who is coming", buttons, c.heading(xwidget.NewTag(look.Success, "Booked")), c.script)
 }
 
 // nextForGuest leads to the pickup, if that is still to be arranged.

@@ -81,9 +81,9 @@ func (s *screen) addCheck(n *need, words string, f fix) {
 func (s *screen) fixFor(code string) fix {
 	switch code {
 	case "host_not_told":
-		return s.opens("Tell the host", ui.HostsAnswers().Set("text", s.detail.Name))
+		return s.opens("Tell the host", ui.HostsAnswers().Set("text", s.detail.Name).Set("then", "back"))
 	case "driver_not_told":
-		return s.opens("Tell the driver", ui.VolunteerRequests().Set("text", s.detail.Name))
+		return s.opens("Tell the driver", ui.VolunteerRequests().Set("text", s.detail.Name).Set("then", "back"))
 	case "room_refused":
 		return s.opens("Find another room", ui.ToID(ui.PageBooking, s.detail.Booking).Set("do", "rehouse"))
 	case "flight_reported":

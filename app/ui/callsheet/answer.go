@@ -239,4 +239,7 @@ func (s *screen) moveOn() {
 			return
 		}
 	}
+	if !slices.ContainsFunc(s.rows, func(r *row) bool { return slices.ContainsFunc(r.items, isOpen) }) {
+		ui.Finished(s.desk)
+	}
 }

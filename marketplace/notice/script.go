@@ -92,7 +92,7 @@ func (n *Notice) addReminders(s *Script) {
 		case reminder == giveBankDetails:
 			s.add("Payment", "Ask us how to give finance your bank details", "")
 		case reminder == askForSafetyDates && n.needsElectrical:
-			s.add("Safety", "We need your gas, alarm and electrical check dates", "")
+			s.add("Safety", "We need your gas and alarm check dates, and any electrical one", "")
 		case reminder == askForSafetyDates:
 			s.add("Safety", "We need your gas check and alarm test dates", "")
 		case reminder != askForElectrical:

@@ -73,7 +73,7 @@ func (f *safetyStep) named(field string) *xwidget.Field {
 	return map[string]*xwidget.Field{
 		"name of who vouches": f.fVouched, "gas check": f.fGas, "smoke alarm test": f.fSmoke, "electrical check": f.fWiring,
 		"carbon monoxide alarm test": f.fCO, "premises": f.premises.fWhich, "since": f.premises.fSince,
-		"lodger_limit": f.premises.fLodgers,
+		"lodger_limit": f.premises.fLodgers, "shared": f.premises.fShared,
 	}[field]
 }
 

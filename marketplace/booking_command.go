@@ -226,6 +226,8 @@ func (c AcceptBooking) Decide(v View) ([]Draft, error) {
 // ConfirmBooking is the lead's confirmation of an accepted booking, after which the address is shown. It works offline.
 type ConfirmBooking struct {
 	Booking ID
+	// KeepOthers leaves the guest's bookings in unavailable rooms as they are, so that their hosts see nothing yet.
+	KeepOthers bool
 }
 
 // Decide implements [Command].
@@ -273,7 +275,7 @@ func (c ConfirmBooking) Decide(v View) ([]Draft, error) {
 			if err != nil {
 				return nil, err
 			}
-			if occupied {
+			if occupied || c.KeepOthers {
 				continue
 			}
 			ended, err := CancelBooking{Booking: old.ID, Side: SideGuest, Reason: ReasonAlreadyPlaced}.Decide(dryRun{v})
@@ -414,10 +416,16 @@ type MoveBooking struct {
 	Booking ID
 	To      ID   // the booking that replaces it
 	On      Date // zero is today, or the first night of the other booking before the arrival
+	// Finish also confirms the other booking, and records the arrival there of a guest who was staying. It leaves both to
+	// the guest's new trust if they have one.
+	Finish bool
 }
 
 // Decide implements [Command].
 func (c MoveBooking) Decide(v View) ([]Draft, error) {
+	if c.Finish {
+		return c.finish(v)
+	}
 	r, b, err := onSide(v, c.Booking, SideNone)
 	if err != nil {
 		return nil, err

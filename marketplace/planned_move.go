@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/fit"
+	"settle.example/settle/marketplace/internal/storeparts"
 )
 
 // A request can replace a booking. In another room, that is a planned move. In the same room, it is how a guest's new
@@ -48,12 +49,69 @@ func (g *Gap) PlannedMove(v View, arrival ID) (from, to *Booking) {
 	return nil, nil
 }
 
+// isDueToMove reports whether the next booking needs none of this one's remaining nights.
+func (b *Booking) isDueToMove(to *Booking, today Date) bool {
+	return to.Dates.From <= max(b.Dates.From, today)
+}
+
+// MovesFrom returns the booking in another room that the guest can now leave for this one. It is zero if there is none.
+func (b *Booking) MovesFrom(v View) (ID, error) {
+	old, err := b.replaced(v)
+	if old == nil || old.State == StateAccepted || !old.isDueToMove(b, DateOf(v.Now())) {
+		return ID{}, err
+	}
+	r, err := v.RoomOfBooking(b.ID)
+	if err != nil {
+		return ID{}, err
+	}
+	_, sameRoom := r.BookingByID(old.ID)
+	if sameRoom || !slices.ContainsFunc(old.Guests(), func(guest ID) bool { return slices.Contains(b.Guests(), guest) }) {
+		return ID{}, nil
+	}
+	return old.ID, nil
+}
+
+// finish saves all the steps of a move, or none.
+func (c MoveBooking) finish(v View) ([]Draft, error) {
+	if preview, ok := ViewAs[storeparts.Preview[PastView]](v); ok {
+		v = preview.WithPast()
+	}
+	_, old, err := bookingOf(v, c.Booking)
+	if err != nil {
+		return nil, err
+	}
+	room, to, err := bookingOf(v, c.To)
+	if err != nil {
+		return nil, err
+	}
+	batch, today := newBatchView(v), DateOf(v.Now())
+	if err := batch.follow(room.ID); err != nil {
+		return nil, err
+	}
+	// A guest who stayed on moves after their booking has ended.
+	steps := []Command{MoveBooking{Booking: c.Booking, To: c.To, On: min(c.On, old.Dates.To)}}
+	_, leads := room.Sides(v.System(), to, v.Actor(), today)
+	if leads && to.State == StateAccepted {
+		steps = append(steps, ConfirmBooking{Booking: to.ID, KeepOthers: true})
+	}
+	if firstNight := cmp.Or(c.On, today); leads && old.State == StateArrived && to.ArrivedOn.IsZero() {
+		steps = append(steps, MarkArrived{Booking: to.ID, On: firstNight})
+	}
+	for _, step := range steps {
+		if err := batch.decide(step); err != nil {
+			return nil, err
+		}
+		batch.cancelled = old.ID
+	}
+	return batch.drafts, nil
+}
+
 // waysToMove never ends a booking while the guest still needs its nights, or keeps it for weeks before they land.
 func (b *Booking) waysToMove(v View, to *Booking) []Way {
 	today, lands := DateOf(v.Now()), b.firstLanding(v)
 	confirm := Way{Label: "Confirm new booking", Do: ConfirmBooking{Booking: to.ID}}
 	switch {
-	case to.Dates.From <= max(b.Dates.From, today):
+	case b.isDueToMove(to, today):
 		return []Way{{Label: "Record move", Do: MoveBooking{Booking: b.ID, To: to.ID}}}
 	case len(b.Guests()) > len(to.Guests()): // the others are staying
 		return []Way{confirm}

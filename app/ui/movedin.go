@@ -63,7 +63,7 @@ func (s *Shell) askIfMovedIn(a pendingAct, questions []movedin.Question) {
 func (s *Shell) carryOut(a pendingAct, plan movedin.Plan) {
 	const recorded = "The arrival has been recorded."
 	if plan.Instead != nil {
-		a.command = plan.Instead
+		a.command = caution.Instead(a.command, plan.Instead)
 	}
 	finish := func(r marketplace.Receipt) {
 		if len(plan.Last) > 0 {

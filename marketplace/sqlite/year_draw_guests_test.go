@@ -158,7 +158,7 @@ var stayDraws = []commandDraw{
 		to := s.stayThat(func(b weekStay) bool {
 			return b != from && b.State.Open() && slices.Contains(from.Guests(), b.Guests()[0])
 		})
-		return m.MoveBooking{Booking: from.ID, To: to.ID, On: s.today()}
+		return m.MoveBooking{Booking: from.ID, To: to.ID, On: s.today(), Finish: s.chance(50)}
 	}).repeated(2),
 	draw(func(s *scene) m.UndoArrival { return m.UndoArrival{Booking: s.stayIn(m.StateArrived).ID} }),
 	draw(func(s *scene) m.UndoDeparture {

@@ -150,7 +150,9 @@ func (w *week) changePlans(lead *colleague, b weekStay) {
 	anyOf(w,
 		func() { w.attempt(lead, m.CancelBooking{Booking: b.ID, Side: anyOf(w, m.SideGuest, m.SideHost)}) },
 		func() { w.attempt(lead, m.CloseArrival{Arrival: guest, Open: &m.Agreed{Bookings: []m.ID{b.ID}}}) },
-		func() { w.attempt(lead, m.MoveBooking{Booking: b.ID, To: w.offerNewRoom(lead, guest, b.ID)}) },
+		func() {
+			w.attempt(lead, m.MoveBooking{Booking: b.ID, To: w.offerNewRoom(lead, guest, b.ID), Finish: w.chance(50)})
+		},
 		func() {
 			w.attempt(lead, m.ProposeChange{Booking: b.ID, Dates: m.Range{From: w.today(), To: b.Dates.To + 7}})
 			w.attempt(lead, m.AnswerChange{Booking: b.ID, Agree: true})

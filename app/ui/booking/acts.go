@@ -61,8 +61,13 @@ func (s *screen) buttons() (all []fyne.CanvasObject) {
 		return append(s.manageHere(), xwidget.NewButton(xwidget.Primary, "View new booking", view))
 	}
 	var t toolbar
+	isMove := !s.b.movesFrom.IsZero() && !s.b.Clearance.Stopped
+	if isMove {
+		t.main(moveLabel, func() { s.moveFrom(s.b.movesFrom) })
+	}
 	for _, name := range s.b.Actions {
-		if name != marketplace.ActCancel {
+		inMove := isMove && (name == marketplace.ActConfirm || name == marketplace.ActArrived || name == marketplace.ActMove)
+		if name != marketplace.ActCancel && !inMove {
 			s.addAct(&t, name)
 		}
 	}

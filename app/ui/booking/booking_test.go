@@ -134,9 +134,7 @@ func TestMovingTakesABookingThatIsAgreed(t *testing.T) {
 	f.rows[1].Dates.From = f.detail.Dates.From + 1
 	d, _ = open(t, f)
 	uitest.Press(t, d, "Record move")
-	dialog(t, d, "Move to another room")
-	say(t, d, "Move guest")
-	expect.Equal[any](t, last(t, d), marketplace.MoveBooking{Booking: id(9), To: id(10), On: date(2026, 11, 21)})
+	expect.Equal(t, d.Routes, []ui.Route{moveRoute(id(9), id(10))})
 }
 
 func TestMessagesAreReadWrittenAndNotLost(t *testing.T) {
@@ -365,4 +363,8 @@ func TestAHostReadsTheFirstStepOfTheRightToRentCheck(t *testing.T) {
 	uitest.Wants(t, uitest.Unfold(page), step)
 	_, page = open(t, confirmed(marketplace.SideGuest, date(2026, 12, 7)))
 	uitest.Lacks(t, uitest.Unfold(page), step)
+}
+
+func moveRoute(from, to marketplace.ID) ui.Route {
+	return ui.ToID(ui.PageBooking, to).Set("do", "move").SetID("from", from)
 }

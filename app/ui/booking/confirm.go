@@ -37,6 +37,8 @@ func (s *screen) openIfAsked() {
 		s.refuse(change.ID, change.Facts.Side == s.b.Side)
 	case first == "ask":
 		s.desk.Window().Canvas().Focus(s.message.FocusTarget())
+	case first == "move":
+		s.moveFrom(s.from)
 	case !guest:
 	case first == "confirm" && s.b.State == marketplace.StateAccepted && !s.b.Clearance.Barred():
 		s.confirm()
@@ -49,6 +51,10 @@ func (s *screen) openIfAsked() {
 
 // confirm first shows the cautions. A lead who manages the room can enter its address in the same step.
 func (s *screen) confirm() {
+	if !s.b.movesFrom.IsZero() {
+		s.moveFrom(s.b.movesFrom)
+		return
+	}
 	confirm := caution.Shown(marketplace.ConfirmBooking{Booking: s.b.Booking}, s.b.beforeConfirming...)
 	q := ui.ActForm{
 		Title: "Confirm this booking?", Verb: "Confirm", Cancel: "Go back",
@@ -64,18 +70,21 @@ func (s *screen) confirm() {
 	case !s.lacks().Address:
 		q.Content = append(q.Content, xwidget.NewInsetText("After you confirm, the arrival pack will include the address."))
 	case s.b.room.Mine:
-		s.askForAddress(&q, confirm)
+		s.askForAddress(&q)
 	}
 	q.Show(s.desk)
 }
 
-func (s *screen) askForAddress(q *ui.ActForm, confirm marketplace.Command) {
+// askForAddress saves an address with the form's command.
+func (s *screen) askForAddress(q *ui.ActForm) {
 	address := xwidget.NewTextField("")
 	address.MaxLength = marketplace.MaxLine
 	f := xwidget.NewField("Address (optional)", "If you know the address, enter it now, including the postcode", address)
 	q.Content = append(q.Content, f.WithKey("address"))
+	command := q.Command
 	q.Command = func() marketplace.Command {
-		if text := strings.TrimSpace(address.Text()); text != "" {
+		confirm := command()
+		if text := strings.TrimSpace(address.Text()); text != "" && confirm != nil {
 			give := marketplace.GiveAddress{Rooms: []marketplace.ID{s.b.Room}, Address: text}
 			return marketplace.Batch{Commands: []marketplace.Command{give, confirm}}
 		}

@@ -9,7 +9,6 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/internal/bookcall"
-	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/internal/fittags"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
@@ -166,16 +165,16 @@ func isTraceable(h marketplace.RoomHit) bool { return h.Findings.Has(fit.Traceab
 // askFor requests a replacement room. Only its host can waive their notice.
 func (s *screen) askFor(h marketplace.RoomHit) {
 	switch {
-	case !h.Findings.Has(fit.TooSoon):
-		s.requestInstead(h)
-	case s.b.People > 1: // the booking dialog would leave the sharers behind
+	case s.b.People == 1: // the booking dialog would leave sharers behind
+		s.closeRooms()
+		bookcall.Open(s.desk, s.data, h.Room, s.remainingStay(), nil)
+	case h.Findings.Has(fit.TooSoon):
 		s.desk.Ask(ui.Question{
 			Title: "Has the host agreed to less notice?", Verb: "Yes, request room", Keep: "Cancel",
 			Body: "They ask for " + xwidget.CountOf(h.NoticeDays, "day’s", "days’") + " notice. Phone them before you request the room.",
 		}, func() { s.requestInstead(h) })
 	default:
-		s.closeRooms()
-		bookcall.Open(s.desk, s.data, h.Room, s.remainingStay(), nil)
+		s.requestInstead(h)
 	}
 }
 
@@ -185,11 +184,6 @@ func (s *screen) requestInstead(h marketplace.RoomHit) {
 	request.ShortNotice = h.Findings.Has(fit.TooSoon)
 	s.desk.Act(caution.Shown(request, h.Clearance.Warning()),
 		"You have requested “"+h.Title+"”. "+s.afterRequest(), func(marketplace.Receipt) { s.closeRooms() })
-}
-
-// move asks which booking the guest moves to, or offers rooms to request.
-func (s *screen) move() {
-	s.moveWithin(marketplace.Range{From: marketplace.MinDate, To: marketplace.MaxDate})
 }
 
 // agreedBookings returns the bookings that hold nights for a booking's guests. In a shared room, any guest may have one.
@@ -211,26 +205,6 @@ func (s *screen) agreedBookings(ctx context.Context, b *marketplace.BookingDetai
 	return all, nil
 }
 
-// moveWithin is move for the bookings that have some of the nights.
-func (s *screen) moveWithin(nights marketplace.Range) {
-	b := s.b.BookingDetail
-	deskwork.Load(s.desk, &s.moves, func(ctx context.Context) ([]marketplace.BookingRow, error) {
-		return s.agreedBookings(ctx, &b)
-	}, func(rows []marketplace.BookingRow) {
-		seen := map[marketplace.ID]bool{s.b.Booking: true}
-		rows = slices.DeleteFunc(rows, func(r marketplace.BookingRow) bool {
-			again := seen[r.Booking]
-			seen[r.Booking] = true
-			return again || s.b.stopped[r.Booking] || !r.Dates.Overlaps(nights)
-		})
-		if len(rows) == 0 {
-			s.offerRooms()
-			return
-		}
-		s.moveTo(rows)
-	})
-}
-
 // offerRooms shows rooms to ask for, where no other booking is agreed yet.
 func (s *screen) offerRooms() {
 	if len(s.b.MovedGuests) > 0 && !s.mayRehouse() { // a task can lead here, and the banner says who finds the room
@@ -248,50 +222,4 @@ func (s *screen) offerRooms() {
 		s.closeRooms = s.desk.Sheet("Move to another room", xwidget.NewScroll(xwidget.VBox(look.Space16,
 			paragraph(advice), s.alternatives(hits, err))))
 	})
-}
-
-// moveTo takes the other booking and, once the guest has come, the day on which they moved.
-func (s *screen) moveTo(rows []marketplace.BookingRow) {
-	options := make([]xwidget.Option, len(rows))
-	for i, r := range rows {
-		options[i] = xwidget.Option{Value: r.Booking.String(), Label: r.RoomTitle, Note: r.WholeStay().From.Short() + " to " + r.Dates.To.Short() + ", " + listing.Lower(standing.Word(r.State))}
-	}
-	choose := xwidget.NewRadioGroup(options, nil)
-	choose.SetValue(options[0].Value)
-	to := xwidget.NewField("Which booking is the guest moving to?", "", choose)
-	after, toast := "This room will be available for other guests after the move.", " has moved. This room is available again."
-	who := s.guest()
-	if s.b.People > 1 {
-		who, after, toast = "", "Only the guests on the new booking will move. This booking will continue for anyone else.", "The move has been recorded."
-	}
-	if s.b.Clearance.Stopped {
-		who = s.guest()
-		after, toast = "The host will only see that the stay has ended.", " has moved."
-	}
-	body := []fyne.CanvasObject{paragraph(after + " You cannot undo this."), to.WithKey("to")}
-	last := min(s.today(), s.b.Dates.To)
-	d, on := s.dayField("When did they move?", "", s.b.ArrivedOn, last, last)
-	staying := s.b.State == marketplace.StateArrived
-	if staying {
-		body = append(body, on)
-	}
-	ui.ActForm{
-		Title: "Move to another room", Verb: "Move guest", Cancel: "Not yet", Toast: who + toast,
-		Content: body,
-		Example: marketplace.MoveBooking{Booking: s.b.Booking, To: rows[0].Booking},
-		Command: func() marketplace.Command {
-			id, err := marketplace.ParseID(choose.Value())
-			to.Check(err)
-			c := marketplace.MoveBooking{Booking: s.b.Booking, To: id}
-			if staying {
-				c.On = dayIn(d, on)
-			}
-			return c
-		},
-		Done: func(marketplace.Receipt) { // a move does not record the arrival in the new room
-			if id, err := marketplace.ParseID(choose.Value()); staying && err == nil {
-				s.desk.Go(ui.ToID(ui.PageBooking, id).Set("do", "arrived"))
-			}
-		},
-	}.Show(s.desk)
 }

@@ -88,11 +88,8 @@ func TestEachStepOfAMoveLeadsToTheNext(t *testing.T) {
 
 	h.rows[0].State = m.StateConfirmed
 	d = h.open(t, h.lead, "")
-	d.Do = func(m.Command) (m.Receipt, error) { return m.Receipt{}, nil } // the other booking is only a row
 	uitest.Press(t, d, "Record move")
-	say(t, d, "Move guest")
-	expect.Equal(t, last(t, d).(m.MoveBooking).To, id(20))
-	expect.Equal(t, d.Routes, []ui.Route{ui.ToID(ui.PageBooking, id(20)).Set("do", "arrived")})
+	expect.Equal(t, d.Routes, []ui.Route{moveRoute(h.detail.Booking, id(20))})
 	expect.Len(t, h.open(t, h.lead, "arrived").Dialogs, 0, "the arrival is already recorded")
 
 	h = newHosted(t, confirmed(m.SideGuest, date(2026, 11, 20)))

@@ -64,6 +64,7 @@ type pageData struct {
 	stopped     map[marketplace.ID]bool // bookings in stopped rooms
 	nextStep    *marketplace.Task       // from Home, if the way out of a stopped room is not to request another
 	counterpart marketplace.BookingRow  // the booking that the guest is moving to from a stopped room, or from
+	movesFrom   marketplace.ID          // the booking that the guest can now leave for this one
 	moveAgreed  bool                    // the next room is arranged, so the move only needs recording
 }
 
@@ -90,8 +91,9 @@ type screen struct {
 	known   []marketplace.Letter // others' messages that had been read before the page opened
 	news    bool                 // the page was opened with unread messages, so they come first
 
-	first      string // what the route asks to open once the booking has loaded; see openIfAsked
-	closeRooms func() // closes the sheet of other rooms
+	first      string         // what the route asks to open once the booking has loaded; see openIfAsked
+	from       marketplace.ID // the old booking, if that is a move
+	closeRooms func()         // closes the sheet of other rooms
 }
 
 var (
@@ -103,7 +105,10 @@ var (
 
 // New makes the page of the booking that the route names.
 func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
-	return &screen{closeRooms: func() {}, desk: desk, data: data, id: r.ID, first: r.Get("do"), orgs: marketplace.OrgNames{Reference: desk.Reference()}, photos: listing.Photos(desk.Work(), 12, data.Photo)}
+	return &screen{
+		closeRooms: func() {}, desk: desk, data: data, id: r.ID, first: r.Get("do"), from: r.GetID("from"),
+		orgs: marketplace.OrgNames{Reference: desk.Reference()}, photos: listing.Photos(desk.Work(), 12, data.Photo),
+	}
 }
 
 // Content builds the page and begins to load it.
@@ -222,6 +227,9 @@ func (s *screen) read(ctx context.Context) (b pageData, err error) {
 		return b, err
 	}
 	if err = s.readMoved(ctx, &b); err != nil {
+		return b, err
+	}
+	if err = s.readMovesFrom(ctx, &b); err != nil {
 		return b, err
 	}
 	if err = s.readGuests(ctx, &b); err != nil {

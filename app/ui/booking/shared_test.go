@@ -3,6 +3,7 @@ package booking_test
 import (
 	"testing"
 
+	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
@@ -41,5 +42,5 @@ func TestARoomThatNoLongerFitsCanBeKeptOrLeft(t *testing.T) {
 
 	expect.Len(t, h.open(t, h.lead, "rehouse").Sheets, 1, "other rooms")
 	h.rows = []marketplace.BookingRow{{Booking: id(20), RoomTitle: "Loft room", State: marketplace.StateAccepted, Dates: h.detail.Dates}}
-	dialog(t, h.open(t, h.lead, "rehouse"), "Move to another room")
+	expect.Equal(t, h.open(t, h.lead, "rehouse").Routes, []ui.Route{moveRoute(h.detail.Booking, id(20))})
 }

@@ -183,6 +183,8 @@ func (s *screen) next() string {
 	case s.b.Gap.Cause == marketplace.CauseStaying && s.b.State == marketplace.StateRequested: // this request is the remedy
 	case len(s.b.misfits) > 0:
 		return strings.Join(s.b.misfits, " ")
+	case s.b.Gap.Kind != 0 && !s.b.HasChange && !s.ownGuest().IsZero():
+		return "Select “View tasks” to deal with this."
 	case s.b.Gap.Kind != 0 && !s.b.HasChange:
 		return "The guest’s lead has been given a task to deal with this."
 	}

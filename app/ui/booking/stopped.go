@@ -65,9 +65,9 @@ func (s *screen) clearanceBanner() (fyne.CanvasObject, bool) {
 	case s.b.Clearance.Stopped:
 		return s.stoppedBanner(), true
 	case s.b.State.In(agreed...) && other.State.In(agreed...):
-		old := ui.ToID(ui.PageBooking, other.Booking).Set("do", "rehouse")
+		record := xwidget.NewButton(xwidget.Secondary, "Record move", func() { s.moveFrom(other.Booking) })
 		return xwidget.NewBanner(xwidget.BannerWarning, "", "The guest is still booked into “"+other.RoomTitle+"”, which is not "+
-			"available. Record the move once they have left.", xwidget.NewButton(xwidget.Secondary, "Record move", func() { s.desk.Go(old) })), true
+			"available. Record the move once they have left.", record), true
 	}
 	return safetyforms.Warning(s.b.Clearance), s.b.Clearance.Warning() != ""
 }
@@ -93,7 +93,7 @@ func (s *screen) stoppedBanner() fyne.CanvasObject {
 	case other.State == marketplace.StateRequested:
 		words, verb, do = "“"+other.RoomTitle+"” has been requested instead, but there is no answer yet.", "View new booking", view
 	case other.State == marketplace.StateAccepted:
-		words, verb, do = "The host of “"+other.RoomTitle+"” has accepted. Confirm that booking next.", "View new booking", view
+		words, verb, do = "The host of “"+other.RoomTitle+"” has accepted.", "View new booking", view
 	case s.b.State.In(agreed...) && (len(s.b.MovedGuests) == 0 || s.can(marketplace.ActMove)):
 		words, verb, do = "“"+other.RoomTitle+"” is booked. Record the move once the guest has left.", "Record move", s.move
 	default:
@@ -107,9 +107,7 @@ func (s *screen) stoppedBanner() fyne.CanvasObject {
 func (s *screen) rehouse() {
 	switch other := s.b.counterpart; {
 	case !s.b.State.Open():
-	case other.Booking.IsZero():
-		s.moveWithin(s.remainingStay().Dates)
-	case s.b.State.In(agreed...) && other.State.In(agreed...):
+	case other.Booking.IsZero(), s.b.State.In(agreed...) && other.State.In(agreed...):
 		s.move()
 	}
 }

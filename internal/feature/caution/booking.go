@@ -78,10 +78,13 @@ func (c *checker) accepting(booking marketplace.ID) error {
 }
 
 // moving warns about the next host if the move also confirms their booking.
-func (c *checker) moving(to marketplace.ID) error {
-	r, b, err := c.booking(to)
+func (c *checker) moving(move marketplace.MoveBooking, drafts []marketplace.Draft) error {
+	r, b, err := c.booking(move.To)
 	if err != nil || !b.ConfirmedAt.IsZero() {
 		return err
+	}
+	if move.Finish {
+		return c.confirming(move.To, drafts)
 	}
 	return c.warnAbout(nil, r.ID)
 }

@@ -35,7 +35,7 @@ func ruleFor(command marketplace.Command) rule {
 	case marketplace.AcceptBooking:
 		return func(c *checker, _ []marketplace.Draft) error { return c.accepting(command.Booking) }
 	case marketplace.MoveBooking:
-		return func(c *checker, _ []marketplace.Draft) error { return c.moving(command.To) }
+		return func(c *checker, drafts []marketplace.Draft) error { return c.moving(command, drafts) }
 	case payment.Set:
 		return func(c *checker, drafts []marketplace.Draft) error { return c.changingPayer(command, drafts) }
 	case payment.SetDefault:
@@ -187,6 +187,12 @@ type shown struct {
 // since then is still asked about.
 func Shown(command marketplace.Command, sentences ...string) marketplace.Command {
 	return shown{command, command, sentences}
+}
+
+// Instead replaces a command, and keeps what was shown with it.
+func Instead(was, command marketplace.Command) marketplace.Command {
+	marked, _ := was.(shown)
+	return Shown(command, marked.sentences...)
 }
 
 // Like gives a command the cautions of another that it wraps.

@@ -1,0 +1,123 @@
+//go:build trials
+
+package app
+
+import (
+	"slices"
+	"testing"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/today"
+)
+
+func (p *placing) idle() { p.until("the window is idle", func() bool { return !p.work.Busy() }) }
+
+// answerMove selects an answer, unless it is empty, and saves.
+func (p *placing) answerMove(answer string) {
+	p.idle()
+	choices := uitest.All[*xwidget.RadioGroup](p.window.Canvas().Overlays().Top())
+	expect.Equal(p.t, choices[0].Value(), "")
+	if answer != "" {
+		choices[0].SetValue(answer)
+		choices[0].OnChanged(xwidget.Option{})
+	}
+	p.press("Save")
+	p.idle()
+}
+
+func (p *placing) states(next m.ID) (all []m.BookingState) {
+	for _, id := range []m.ID{p.booking, next} {
+		b, err := p.store.BookingDetail(p.t.Context(), id)
+		expect.NoError(p.t, err)
+		all = append(all, b.State)
+	}
+	return all
+}
+
+func (p *placing) isAskedToRecordMove() bool {
+	agenda, err := p.store.Agenda(p.t.Context(), today.Query{Every: true, Current: true, Limit: 50})
+	expect.NoError(p.t, err)
+	return slices.ContainsFunc(agenda.Tasks, func(t m.Task) bool {
+		return slices.ContainsFunc(t.Ways(), func(w m.Way) bool { return w.Label == "Record move" })
+	})
+}
+
+func TestOnlyTheLeadsAnswerEndsTheOldStay(t *testing.T) {
+	program := buildSettlectl(t)
+	for name, c := range map[string]struct {
+		answer    string
+		stopped   bool
+		old, next m.BookingState
+	}{
+		"no answer":                   {"", false, m.StateArrived, m.StateAccepted},
+		"not yet":                     {"not yet", false, m.StateArrived, m.StateConfirmed},
+		"not yet, from a stopped one": {"not yet", true, m.StateArrived, m.StateConfirmed},
+		"moved":                       {"moved", false, m.StateMoved, m.StateArrived},
+		"moved, from a stopped one":   {"moved", true, m.StateMoved, m.StateArrived},
+	} {
+		t.Run(name, func(t *testing.T) {
+			p := newUnrecordedStay(t, program)
+			p.do(m.MarkArrived{Booking: p.booking, On: placingNights.From})
+			if c.stopped {
+				p.do(safety.StopPlacements{Subject: p.first})
+			}
+			next := p.nextRoom()
+			p.open(ui.ToID(ui.PageBooking, next), fyne.NewSize(1280, 800))
+			p.press("Move guest")
+			p.idle()
+			uitest.Wants(t, p.window.Canvas().Overlays().Top(), "Have they left Hana Host’s home?", "£242.86 for 17 nights", "Hana Host will see")
+			p.answerMove(c.answer)
+			expect.Equal(t, p.states(next), []m.BookingState{c.old, c.next})
+			if c.answer != "" {
+				expect.Equal(t, p.isAskedToRecordMove(), c.answer == "not yet")
+			}
+		})
+	}
+}
+
+func TestAMoveKeepsNightsThatNobodyRecorded(t *testing.T) {
+	p := newUnrecordedStay(t, buildSettlectl(t))
+	next := p.nextRoom()
+	p.open(ui.ToID(ui.PageBooking, next), fyne.NewSize(1280, 800))
+	p.press("Move guest")
+	p.answerMove("moved")
+	uitest.Wants(t, p.window.Canvas().Overlays().Top(), "Did Ada Guest move in to “Attic”?")
+	expect.Equal(t, p.states(next), []m.BookingState{m.StateConfirmed, m.StateAccepted})
+	p.answerMove("yes")
+	expect.Equal(t, p.states(next), []m.BookingState{m.StateMoved, m.StateArrived})
+}
+
+func TestARoomCanBeSwappedBeforeTheFlight(t *testing.T) {
+	p := newPlacing(t, buildSettlectl(t))
+	p.bookFirst()
+	request := m.RequestBooking{Room: p.second, Arrivals: []m.ID{p.guest}, Dates: placingNights, Instead: p.booking}
+	next := p.do(m.BookByPhone{Request: &request}).Began[0]
+	p.open(ui.ToID(ui.PageBooking, next), fyne.NewSize(1280, 800))
+	p.press("Move guest")
+	p.idle()
+	uitest.Wants(t, p.window.Canvas().Overlays().Top(), "has not been approved", "no safety check dates")
+	p.answerMove("not yet")
+	expect.Equal(t, p.states(next), []m.BookingState{m.StateConfirmed, m.StateAccepted})
+	p.press("Move guest")
+	p.answerMove("moved")
+	expect.Equal(t, p.states(next), []m.BookingState{m.StateMoved, m.StateConfirmed})
+}
+
+func TestAMoveThatBeginsOnHomeEndsThere(t *testing.T) {
+	p := newUnrecordedStay(t, buildSettlectl(t))
+	p.do(m.MarkArrived{Booking: p.booking, On: placingNights.From})
+	next := p.nextRoom()
+	p.do(m.ConfirmBooking{Booking: next})
+	p.open(ui.To(ui.PageHome), fyne.NewSize(1280, 800))
+	p.press("Record move")
+	p.answerMove("moved")
+	expect.Equal(t, p.states(next), []m.BookingState{m.StateMoved, m.StateArrived})
+	uitest.Wants(t, p.window.Content(), "Good morning, Lea")
+}

@@ -28,7 +28,7 @@ type weekModel struct {
 	required  bool          // approval is
 	sameBed   map[m.ID]m.ID // the listing that was kept, by the other
 	payers    map[m.ID]m.Payer
-	usedUp    map[m.ID]bool // an earlier booking may have had all the nights that the trust pays for
+	usedUp    map[m.ID]bool   // an earlier booking may have had all the nights that the trust pays for
 	numbers   map[m.ID]string // that a driver gave for a match, or a host for a room
 	written   map[string]bool
 	incidents []m.ID

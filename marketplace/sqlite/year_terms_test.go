@@ -3,6 +3,7 @@
 package sqlite_test
 
 import (
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -31,9 +32,7 @@ func sharesIn(words string) belief {
 		return nil
 	}
 	shares := belief{trustShare: "£0", guestShare: "£0"}
-	for payer, share := range heard {
-		shares[payer] = share
-	}
+	maps.Copy(shares, heard)
 	return shares
 }
 

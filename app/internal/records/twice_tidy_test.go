@@ -173,8 +173,13 @@ func (h *history) importOwnExport() {
 		name string
 		kind imports.Kind
 	}{
-		{"hosts.csv", imports.People}, {"volunteers.csv", imports.People}, {"rooms.csv", imports.Rooms},
-		{"arrivals.csv", imports.Arrivals}, {"past-arrivals.csv", imports.Arrivals}, {"offers.csv", imports.Offers}, {"stays.csv", imports.Stays},
+		{"hosts.csv", imports.People},
+		{"volunteers.csv", imports.People},
+		{"rooms.csv", imports.Rooms},
+		{"arrivals.csv", imports.Arrivals},
+		{"past-arrivals.csv", imports.Arrivals},
+		{"offers.csv", imports.Offers},
+		{"stays.csv", imports.Stays},
 	} {
 		if text, err := os.ReadFile(filepath.Join(folder, file.name)); err == nil && strings.Count(string(text), "\n") > 1 {
 			h.loadAnswering(file.kind, "export-"+file.name, string(text))

@@ -210,7 +210,7 @@ func (s *screen) Help() []ui.HelpSection {
 	sections := []ui.HelpSection{
 		{Heading: "Today", Body: "These tasks are urgent, or are due by midday on the next weekday. " +
 			"Each person is only listed once. The number beside Home in the menu only counts these tasks."},
-		{Heading: "Other tasks", Body: "Tasks of the same type share a row. Select its button to see the full list. " +
+		{Heading: "Your other tasks", Body: "The most pressing come first. Tasks of the same type share a row. Select its button to see the full list. " +
 			"Late tasks have a red icon."},
 	}
 	add := func(roles marketplace.Roles, heading, body string) {

@@ -170,9 +170,9 @@ func TestTheLineOfMissingBedsGoesBetweenSafetyAndOtherTasks(t *testing.T) {
 
 func TestHelpCoversOnlyTheReadersJob(t *testing.T) {
 	for roles, want := range map[marketplace.Roles][]string{
-		marketplace.RoleGuardian:  {"Today", "Other tasks", "Concerns", "Keyboard"},
-		marketplace.RoleVolunteer: {"Today", "Other tasks", "Coming up", "Keyboard"},
-		marketplace.RoleHost:      {"Today", "Other tasks", "Coming up", "Double bookings", "Late answers", "Keyboard"},
+		marketplace.RoleGuardian:  {"Today", "Your other tasks", "Concerns", "Keyboard"},
+		marketplace.RoleVolunteer: {"Today", "Your other tasks", "Coming up", "Keyboard"},
+		marketplace.RoleHost:      {"Today", "Your other tasks", "Coming up", "Double bookings", "Late answers", "Keyboard"},
 	} {
 		desk := uitest.New(t)
 		desk.Person.Roles = roles

@@ -198,7 +198,11 @@ func (s *screen) begin(k pageData) {
 		s.a = s.storedAnswers()
 		s.header.SetTitle(s.title(), s.subtitle())
 	case s.leads():
-		s.header.SetTitle("Add a room", "A host does not need a computer. You can add safety checks and other details later.")
+		title := "Offer a room"
+		if s.route.Get("whose") == "new" { // as its button says
+			title = "Add a room"
+		}
+		s.header.SetTitle(title, "A host does not need a computer. You can add safety checks and other details later.")
 	default:
 		s.header.SetTitle("Offer a room", "You decide which guests to accept. You can add safety checks and other details later.")
 	}

@@ -21,38 +21,37 @@ BenchmarkMatch/buddy-2 1 200000000 ns/op
 BenchmarkMatch/pickup-2 2026/11/02 10:00:00 INFO a line of the log
        1 300000000 ns/op
 BenchmarkImport-2 --- FAIL: ns/op
-BenchmarkSameLog-2 1 5 ns/op
 BenchmarkDesktop 1 50 plain-fps 46 photos-fps 39.5 loading-fps
 `
 	const want = `Daily work
 
 | Work | Measured | Aim |
 |---|---|---|
-| Save a change, before flushing | 0.95 ms | 2 |
+| Save a change, before flushing | 0.95 ms |  |
 | Import 10,000 stays, against 1,000 | 12.001 times **missed** | 12 |
 | Their cost above the best possible | 0% | 2 |
-| Match 240 people with 1,000 offers | 0.3 s | 1 |
+| Match 240 people with 1,000 offers | 0.3 s |  |
 
-## The window
+## The window, on Linux without a graphics card
 
 | Work | Measured | Aim |
 |---|---|---|
-| Scroll 36,000 rows | 50 frames a second | at least 50 |
-| Scroll photos | 39.5 frames a second **missed** | at least 40 |
+| Scroll 36,000 rows | 50 frames a second |  |
+| Scroll photos | 39.5 frames a second |  |
 `
 	expect.Equal(t, tablesFor(t, raw), want)
 }
 
 // The machine slows down between the two halves of the second pair.
-func TestCatchUpsAreComparedInPairs(t *testing.T) {
-	const raw = `BenchmarkFirstSameLog-2 2 100 ns/op
-BenchmarkSameLog-2 2 120 ns/op
-BenchmarkFirstSameLog-2 2 100 ns/op
-BenchmarkSameLog-2 2 240 ns/op
-BenchmarkFirstSameLog-2 2 200 ns/op
-BenchmarkSameLog-2 2 240 ns/op
+func TestReleasesAreComparedInPairs(t *testing.T) {
+	const raw = `BenchmarkLastRebuild-2 2 1000000000 ns/op
+BenchmarkRebuild-2 2 1300000000 ns/op
+BenchmarkLastRebuild-2 2 1000000000 ns/op
+BenchmarkRebuild-2 2 2600000000 ns/op
+BenchmarkLastRebuild-2 2 2000000000 ns/op
+BenchmarkRebuild-2 2 2600000000 ns/op
 `
-	expect.Contains(t, tablesFor(t, raw), "| 1.2 times **missed** | 1.1 |")
+	expect.Contains(t, tablesFor(t, raw), "| 2.6 s, 1.3 times 0.9.0 **missed** | 1.2 times |")
 }
 
 func tablesFor(t *testing.T, raw string) string {

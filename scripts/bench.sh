@@ -19,8 +19,8 @@ cd "$(dirname "$0")/.."
 
 runs=${RUNS:-3}
 out=${OUT:-docs/bench.md}
-first_release=18bda42
-release_0_2=da9b853
+release=64b746ee
+last=.bin/$release # a fixed path keeps its build in Go's cache
 raw=bin/bench.txt
 failed=0
 load=$(cut -d ' ' -f 1 /proc/loadavg)
@@ -35,7 +35,7 @@ write_page() {
 }
 mkdir -p bin
 : >"$raw"
-trap 'clean_up; write_page; say "Not complete. The figures so far are in bin/bench.md and $raw."' EXIT
+trap 'rm -rf "$last"; clean_up; write_page; say "Not complete. The figures so far are in bin/bench.md and $raw."' EXIT
 
 # record COMMAND… runs benchmarks and keeps their output, which is shown only if they fail.
 record() {
@@ -52,60 +52,44 @@ measure() {
   record go test -C "$1" -vet=off -run '^$' -bench "$2" -count "$runs" -benchtime 0.5s -timeout 30m "${@:3}"
 }
 
-# compare_catch_up lets the first release write a log, then both versions fetch it in turn.
-compare_catch_up() {
-  local old=.bin/$first_release i # a fixed path keeps its build in Go's cache
-  local flags=(-test.run '^$' -test.bench SameLog -test.benchtime 2x)
-  say "$SECONDS s: catch-up beside $first_release"
-  mkdir -p "$old"
-  git archive "$first_release" | tar -x -C "$old"
-  cp app/replication/bench_samelog_test.go "$old/app/replication"
-  go test -C "$old" -vet=off -c -o "$work/old.test" ./app/replication
-  rm -r "$old"
-  go test -vet=off -c -o "$work/new.test" ./app/replication
-  for ((i = 0; i < 3 * runs; i++)); do
-    label=First record env SETTLE_BENCH_LOG="$work/log" "$work/old.test" "${flags[@]}"
-    record env SETTLE_BENCH_LOG="$work/log" "$work/new.test" "${flags[@]}"
+# beside FOLDER PATTERN [FLAG…] runs the last release's benchmarks and these in turn. This version's system is made last.
+beside() {
+  local i
+  for ((i = 0; i < runs; i++)); do
+    SETTLE_BENCH_FOLDER='' SETTLE_BENCH_CHART='' label=Last measure "$last/$1" "${@:2}" -count 1
+    rm -rf "${SETTLE_BENCH_FOLDER:-$work/none}" "${SETTLE_BENCH_CHART:-$work/none}"
+    measure "$1" "${@:2}" -count 1
   done
 }
 
-# measure_growth also builds version 0.2.0, if the trial lists and that commit are here.
-measure_growth() {
-  local old=${OLD_SETTLECTL:-$PWD/.bin/settlectl-$release_0_2}
-  if [ -n "${TRIAL:-}" ] && [ ! -x "$old" ] && git cat-file -e "$release_0_2^{commit}" 2>/dev/null; then
-    git archive --prefix=source/ "$release_0_2" | tar -x -C "$work"
-    go build -C "$work/source" -o "$old" ./app/settlectl
-  fi
-  [ -x "$old" ] || old=
-  OLD_SETTLECTL=$old measure bench/growth 'BenchmarkGrowth$' -count 1 -benchtime 7x
-}
+git cat-file -e "$release^{commit}" 2>/dev/null || fail "this copy has no Git history back to $release. Use a full clone"
+mkdir -p "$last"
+git archive "$release" | tar -x -C "$last"
+go build -C "$last" -o "$work/last-settlectl" ./app/settlectl
 
 data=${DATA:-$work/large} now=${NOW:-2026-11-02T10:00:00Z}
-SETTLE_BENCH_FOLDER=$work/large measure marketplace/sqlite 'AtSize/^(search|nights)'
-measure marketplace/sqlite 'Benchmark(Act|Import|Match)$'
+SETTLE_BENCH_FOLDER=$work/large beside marketplace/sqlite 'AtSize/^(search|nights)'
+beside marketplace/sqlite 'Benchmark(Act|Import|Match|Rebuild)$'
 measure marketplace/sqlite 'BenchmarkReplies$' -benchtime 1x
 measure marketplace/sqlite 'BenchmarkLetterSpace$' -count 1 -benchtime 1x
 measure app/internal/records 'BenchmarkImportStays$' -benchtime 1x
 measure marketplace/intake/internal/shadowlist 'BenchmarkRead$' -benchtime 1x
-measure app/settlectl 'BenchmarkDemo$' -benchtime 1x
-measure_growth
+beside app/settlectl 'BenchmarkDemo$' -benchtime 1x
+OLD_SETTLECTL=$work/last-settlectl measure bench/growth 'BenchmarkGrowth$' -count 1 -benchtime 7x
 measure marketplace/match 'BenchmarkSmallCohorts$' -count 1 -benchtime 400x
-measure marketplace/sqlite 'BenchmarkRebuild$' -count 1 -benchtime "${runs}x"
-measure marketplace/cohort 'BenchmarkPropose$'
+beside marketplace/cohort 'BenchmarkPropose$'
 measure marketplace/assign 'BenchmarkAssign$' -count 1 -benchtime 1s
-measure internal/painter 'BenchmarkScroll$' -benchtime 2s
+measure bench/home 'BenchmarkFrame$' -count 1 -benchtime 400x
 measure bench/home 'Benchmark(Home|Notes)$' -count 1 -benchtime 9x
-SETTLE_BENCH_CHART=$work/chart measure bench/home 'BenchmarkChart$' -count 1 -benchtime 21x
+beside bench/home 'BenchmarkHome$/^(new|begun)-' -benchtime 9x
+SETTLE_BENCH_CHART=$work/chart beside bench/home 'BenchmarkChart$' -benchtime 21x
 measure bench/safety 'BenchmarkSafety$' -count 1 -benchtime 25x
 SETTLE_BENCH_MEMBERS=$work/members measure bench/members 'Members/(join|lead|commands)' -count 1 -benchtime 25x
 SETTLE_BENCH_MEMBERS=$work/members measure bench/members 'Members/import' -count 1 -benchtime "${runs}x"
 SETTLE_BENCH_MEMBERS=$work/members measure bench/node 'BenchmarkNode$' -count 1 -benchtime 1x
-measure app/replication 'Benchmark(Share|Act)$'
+beside app/replication 'Benchmark(Share|Act)$'
 SETTLE_ENTRIES=50000 SETTLE_SECONDS=15 measure app/replication 'Benchmark(CatchUpLong|FiftyStores)$' -count 1 -benchtime 1x
 measure app/internal/folder 'BenchmarkFolder$' -count 1 -benchtime 1x
-if git cat-file -e "$first_release^{commit}" 2>/dev/null; then
-  compare_catch_up
-fi
 # The page is complete without these two, so their subshells discard a failure.
 (measure bench/peers NATS)
 (measure bench/peers Rqlite -count 1)
@@ -189,6 +173,7 @@ figure scrolled-MiB "$(memory)"
 close_app
 
 [ "$failed" = 0 ] || exit 1
+rm -r "$last"
 trap clean_up EXIT
 write_page
 cp bin/bench.md "$out"

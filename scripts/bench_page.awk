@@ -5,7 +5,8 @@
 #   words ; figure ; unit ; aim
 #
 # A figure is BENCHMARK METRIC, or two of those with " / " between them. Both are patterns, and the worst match counts.
-# The aim is the most that is wanted, or with ">" the least. A row with no measurement is left out.
+# The aim is the most that is wanted, or with ">" the least. Alone, ">" only makes the lowest match the worst.
+# After "last ", the aim limits the worst ratio to the last release. A row with no measurement is left out.
 
 function worst(figure, least,    pattern, i, found) {
 	split(figure, pattern, " ")
@@ -27,6 +28,19 @@ function measured(figure, unit, least,    parts, ratio, top, bottom) {
 	return top / bottom
 }
 
+function with_last(figure,    pattern) {
+	split(figure, pattern, " ")
+	return pattern[1] " (" pattern[2] "):last"
+}
+
+# rounded does not hide that a figure misses an aim.
+function rounded(figure, aim,    shown) {
+	shown = sprintf(figure < 100 ? "%.3g" : "%.0f", figure)
+	return aim != "" && shown + 0 == aim + 0 ? figure : shown
+}
+
+/^RELEASE / { release = $2; next }
+
 FILENAME == ARGV[1] {
 	split($0, cell, "\t")
 	name[++medians] = cell[2]; metric[medians] = cell[3]; value[medians] = cell[4] + 0
@@ -40,12 +54,15 @@ split($0, cell, / +; */) < 4 { sub(/MACHINE/, machine); print; next }
 {
 	aim = cell[4]
 	least = sub(/^>/, "", aim)
+	compared = sub(/^last /, "", aim)
 	got = measured(cell[2], cell[3], least)
 	if (got == "") { print "Not measured: " cell[1] | "cat >&2"; next }
-	missed = aim != "" && (least ? got < aim + 0 : got > aim + 0)
-	shown = sprintf(got < 100 ? "%.3g" : "%.0f", got)
-	if (missed && shown + 0 == aim + 0) shown = got # rounding would hide the miss
-	printf "%s| %s | %s%s%s | %s%s |\n", heading, cell[1], shown, (cell[3] == "%" ? "" : " ") cell[3],
-		missed ? " **missed**" : "", least ? "at least " : "", aim
+	judged = compared ? worst(with_last(cell[2])) : got
+	if (judged == "") aim = ""
+	missed = aim != "" && (least ? judged < aim + 0 : judged > aim + 0)
+	shown = rounded(got, missed && !compared ? aim : "") (cell[3] == "%" ? "" : " ") cell[3]
+	if (compared && aim != "") shown = shown ", " rounded(judged, missed ? aim : "") " times " release
+	printf "%s| %s | %s%s | %s%s%s |\n", heading, cell[1], shown, missed ? " **missed**" : "",
+		least && aim != "" ? "at least " : "", aim, compared && aim != "" ? " times" : ""
 	heading = ""
 }

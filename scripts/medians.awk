@@ -4,8 +4,8 @@
 #
 # A line reads: BenchmarkName-2   1234   5678 ns/op   90 B/op   12 allocs/op
 #
-# A run of Name that follows one of FirstName also gives "times-first", the ratio of
-# their times. Dividing the two medians instead misleads if the machine changes speed.
+# A figure of Name that follows one of LastName also gives "UNIT:last", their ratio.
+# Dividing the two medians instead misleads if the machine changes speed.
 
 function keep(unit, figure,    key) {
 	key = pkg "\t" name "\t" unit
@@ -24,10 +24,13 @@ function keep(unit, figure,    key) {
 
 # If a benchmark logs something, its figures come on a later line than its name.
 /^[ \t]*[0-9]+[ \t]+-?[0-9][0-9.e+]* / {
-	for (i = 2; i < NF; i += 2) keep($(i + 1), $i)
-	if (last_name == "First" name) keep("times-first", $2 / last_time)
-	last_name = name
-	last_time = $2
+	for (i = 2; i < NF; i += 2) {
+		keep($(i + 1), $i)
+		earlier = pkg "\tLast" name "\t" $(i + 1)
+		if (unpaired[earlier] > 0) keep($(i + 1) ":last", $i / unpaired[earlier])
+		unpaired[earlier] = 0
+		unpaired[pkg "\t" name "\t" $(i + 1)] = $i + 0
+	}
 }
 
 END {

@@ -1,5 +1,5 @@
 // Package growth_test measures how settlectl's processor time grows with the job. TRIAL names the folder of trial
-// lists, and OLD_SETTLECTL a build of version 0.2.0. What needs one of them is left out without it.
+// lists, and OLD_SETTLECTL a build of the last release. What needs one of them is left out without it.
 package growth_test
 
 import (
@@ -96,6 +96,7 @@ func measureBooked(b *testing.B, program, oldProgram string) {
 	current.run("bundle", "export", bundle)
 	old.run("bundle", "import", bundle)
 	compare(b, "owed", old, current, "owed", "--month=2027-02")
+	compare(b, "today", old, current, "today")
 	compare(b, "packs", old, current, "packs", "--from=2027-02-01", "--to=2027-03-01", "--format=html", "--out", b.TempDir())
 }
 

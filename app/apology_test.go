@@ -95,7 +95,7 @@ func TestTheStartAfterACrashSaysWhereTheLogIs(t *testing.T) {
 	expect.Equal(t, texts[len(texts)-1].Content, filepath.Join(d.dir, "settle.log"))
 	expect.Equal(t, d.work.Busy(), false)
 	d.press("Continue")
-	d.untilItSays("Welcome to Settle")
+	d.untilItSays("How would you like to start?")
 }
 
 func TestEveryKeyAndClickHandlerRecovers(t *testing.T) {

@@ -17,7 +17,7 @@ func TestEveryControlOnEveryScreenHasALabel(t *testing.T) {
 	d := newDesktop(t)
 	invitation, _ := d.inviteByFile()
 	first := d.emptyFolder()
-	for _, button := range []string{"Join with an invitation", "Set up a new system", "Restore a backup"} {
+	for _, button := range []string{"Join", "Set up a new system", "Restore a backup"} {
 		first.Open()
 		d.wantLabels("the start page")
 		d.press(button)

@@ -36,7 +36,7 @@ func TestSomeoneWhoIsLockedOutCanStartAgain(t *testing.T) {
 		d.untilItSays(button)
 		uitest.Find(d.window.Content(), func(b *xwidget.Button) bool { return b.Text == button }).Tapped(nil)
 	}
-	d.untilItSays("Join with an invitation")
+	d.untilItSays("How would you like to start?")
 	var err error
 	d.store, err = sqlite.Open(t.Context(), filepath.Join(d.dir, "locked"), sqlite.Options{Passphrase: passphrase})
 	expect.NoError(t, err, "nothing was deleted")

@@ -21,7 +21,7 @@ the_booking='if length == 1 then .[0].state else length end'
 at() { open_app "$desktop" --data "$job" --now "$1" --size 1280x800 --theme light "${@:2}"; }
 
 at "$now"
-press Tab Tab Tab Return # past offering and joining
+press Tab Tab Tab Tab Return # past the demo, joining and offering
 still
 type_text 'Surrey rehearsal'
 press Tab

@@ -2,6 +2,7 @@ package xwidget
 
 import (
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/layout"
 
 	"settle.example/settle/app/look"
 )
@@ -31,6 +32,12 @@ func NewDetails(summary string, content fyne.CanvasObject) *Details {
 	d.content.Hide()
 	d.compose(d, VBox(look.Space8, TopRow(look.Space4, Inset(2, 0, 0, 0, d.arrow), Grow(d.link)), d.content))
 	return d
+}
+
+// AlignRight puts the summary at the right, for a setting in the corner of a page.
+func (d *Details) AlignRight() {
+	summary := d.root.(*fyne.Container).Objects[0].(*fyne.Container)
+	summary.Objects = objects{layout.NewSpacer(), summary.Objects[0], d.link}
 }
 
 // IsOpen reports whether the content is shown.

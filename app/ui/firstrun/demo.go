@@ -37,7 +37,7 @@ func (p *page) chooseDemoRole() {
 		intro.Add(afresh)
 	}
 	as := func(icon look.Icon, role marketplace.Roles, title, name, sentence string) fyne.CanvasObject {
-		return way(icon, title, sentence, xwidget.NewButton(xwidget.Secondary, "Open as a "+name, func() {
+		return roleCard(icon, title, sentence, xwidget.NewButton(xwidget.Secondary, "Open as a "+name, func() {
 			discard := afresh.Checked
 			p.run("Preparing the demo", nil, func(ctx context.Context, progress func(done, total int)) (string, error) {
 				if discard {
@@ -58,4 +58,9 @@ func (p *page) chooseDemoRole() {
 				"You run the scheme for several trusts, and report on the nights provided."),
 			as(look.IconLock, marketplace.RoleGuardian, "Guardian", "guardian", "You reply in confidence to colleagues who speak up.")),
 		xwidget.Row(0, xwidget.NewIconButton(xwidget.Quiet, look.IconArrowLeft, "Back", p.start)))
+}
+
+func roleCard(icon look.Icon, title, sentence string, act fyne.CanvasObject) fyne.CanvasObject {
+	heading := xwidget.Row(look.Space8, xwidget.NewGlyph(icon, look.ColorLink, 24), xwidget.Grow(xwidget.NewText(xwidget.Heading, title)))
+	return xwidget.NewCard(xwidget.VBox(look.Space16, heading, xwidget.NewText(xwidget.Body, sentence), xwidget.Row(0, act)))
 }

@@ -70,7 +70,7 @@ func (w *window) drop(paths ...string) {
 	w.dropped(fyne.Position{}, files)
 }
 
-func start(t *testing.T, b *backend) *window {
+func start(t *testing.T, b firstrun.Backend) *window {
 	t.Helper()
 	uitest.Theme(look.Light)
 	ref, err := assets.Builtin()

@@ -70,7 +70,7 @@ func field(w fyne.Window, label string) *xwidget.Field {
 func TestACodeIsTypedShownAndUsed(t *testing.T) {
 	b := &backend{}
 	w := start(t, b)
-	press(t, w, "Join with an invitation")
+	press(t, w, "Join")
 	uitest.Keep(t, w, "join")
 	press(t, w, "Continue")
 	code := field(w, "Type or paste the code")
@@ -105,7 +105,7 @@ func TestWhatIsWrongWithAFileStandsThere(t *testing.T) {
 	}
 	b := &backend{err: marketplace.Errorf(marketplace.Invalid, "This is not a whole Settle invitation because the end is missing.")}
 	w := start(t, b)
-	press(t, w, "Join with an invitation")
+	press(t, w, "Join")
 	press(t, w, "Select file")
 	w.Canvas().Focused().TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
 	if uitest.Find(w.Content(), func(b *xwidget.Banner) bool { return strings.Contains(b.Message, "the end is missing") }) == nil {
@@ -211,7 +211,7 @@ func TestADeletedProfileIsPointedOutBeforeJoining(t *testing.T) {
 	uitest.Lacks(t, firstrun.New(w, ui.InlineWork(), nil, &backend{}), warning)
 	start := firstrun.NewStart(w, ui.InlineWork(), nil, &temporary{})
 	w.SetContent(start.Content())
-	uitest.Wants(t, w.Content(), "Welcome to Settle", warning)
+	uitest.Wants(t, w.Content(), "How would you like to start?", warning)
 	start.Open("/invented/invitation.settle")
 	uitest.Wants(t, w.Content(), "You have been invited to join", warning)
 }
@@ -221,7 +221,7 @@ const bareCode = "SETTLE1 NAMES NOBODY"
 func TestACodeThatNamesNobodyJoinsAtOnce(t *testing.T) {
 	b := &backend{}
 	w := start(t, b)
-	press(t, w, "Join with an invitation")
+	press(t, w, "Join")
 	field(w, "Type or paste the code").Control.(*xwidget.TextField).SetText(bareCode)
 	press(t, w, "Continue")
 	if b.joined != 1 || b.opened != 1 {

@@ -31,18 +31,6 @@ type offer struct {
 	form     *offerForm // kept, so that going back loses no answers
 }
 
-// offerWay is empty unless the backend is an [Offering].
-func (p *page) offerWay() fyne.CanvasObject {
-	outside, ok := p.backend.(Offering)
-	if !ok {
-		return xwidget.VBox(0)
-	}
-	o := &offer{p: p, outside: outside, scheme: outside.Scheme()}
-	return xwidget.NewBanner(xwidget.BannerInfo, "Do you have a spare room or some time?",
-		"See what a room could earn, and send an offer to your trust. You do not need an invitation.",
-		xwidget.NewButton(xwidget.Secondary, "Offer a room or help", o.introduce))
-}
-
 // offerInstead is for someone who has started to join without an invitation.
 func (p *page) offerInstead() fyne.CanvasObject {
 	outside, ok := p.backend.(Offering)

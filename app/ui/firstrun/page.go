@@ -22,9 +22,10 @@ type page struct {
 
 	column   *fyne.Container
 	scroll   *xwidget.Scroll
-	start    func() // shows what the page began with
-	again    func() // reopens the folder after a failure; it may hold a system by now
-	joinable bool   // an invitation may be dropped on the window
+	body     *fyne.Container // holds the scroll, or the welcome around it
+	start    func()          // shows what the page began with
+	again    func()          // reopens the folder after a failure; it may hold a system by now
+	joinable bool            // an invitation may be dropped on the window
 	reading  ui.Latest
 
 	showsInvitation bool // or is reading one
@@ -59,8 +60,9 @@ func NewStart(window fyne.Window, work *ui.Work, reference *assets.Reference, b 
 	p.start, p.again = p.choose, b.Open
 	window.SetOnDropped(p.dropped)
 	window.Canvas().AddShortcut(xwidget.SaveKey, func(fyne.Shortcut) { xwidget.Save(window.Canvas()) })
+	content := p.frame()
 	p.start()
-	return &Start{p, p.frame()}
+	return &Start{p, content}
 }
 
 // Opening is shown while the folder opens.
@@ -73,10 +75,12 @@ func (p *page) frame() fyne.CanvasObject {
 	content := xwidget.Inset(look.Space48, look.Space24, look.Space48, look.Space24, p.column)
 	if preferences, ok := p.backend.(ui.Preferences); ok { // Settings cannot be reached from here
 		choices := xwidget.NewDetails("Text size and contrast", ui.AppearanceCard(preferences))
-		content = xwidget.Inset(look.Space8, look.Space24, look.Space48, look.Space24, xwidget.VBox(look.Space8, choices, p.column))
+		choices.AlignRight()
+		content = xwidget.Inset(look.Space16, look.Space24, look.Space48, look.Space24, xwidget.VBox(look.Space8, choices, p.column))
 	}
 	p.scroll = xwidget.NewScroll(content)
-	return xwidget.Stack(xwidget.NewSurface(look.ColorPage), p.scroll)
+	p.body = xwidget.Stack(p.scroll)
+	return xwidget.Stack(xwidget.NewSurface(look.ColorPage), p.body)
 }
 
 // put shows parts under one another in the middle of the window.
@@ -87,41 +91,13 @@ func (p *page) put(width float32, parts ...fyne.CanvasObject) {
 		parts = append([]fyne.CanvasObject{warning}, parts...)
 	}
 	p.column.Objects = []fyne.CanvasObject{xwidget.CentreColumn(width, xwidget.VBox(look.Space24, parts...))}
+	if p.body != nil {
+		p.body.Objects = []fyne.CanvasObject{p.scroll}
+	}
 	p.column.Refresh()
 	if parent := p.window.Content(); parent != nil {
 		parent.Refresh()
 	}
-}
-
-// choose shows the ways to begin.
-func (p *page) choose() {
-	p.joinable = true
-	p.put(1040,
-		xwidget.VBox(look.Space8,
-			xwidget.NewTitle("Welcome to Settle"),
-			xwidget.NewText(xwidget.Muted, "Find affordable rooms and support for colleagues arriving from overseas. "+
-				"Settle saves your work on this computer, so you can use it offline.")),
-		p.offerWay(),
-		xwidget.Columns(3, 300, look.PageGap,
-			way(look.IconMail, "Join with an invitation",
-				"Choose this if you have been sent an invitation file or code.",
-				xwidget.NewButton(xwidget.Primary, "Join with an invitation", p.join)),
-			way(look.IconPlus, "Set up a new system",
-				"Choose this if you are the first person in your area to use Settle. You can invite your colleagues afterwards.",
-				xwidget.NewButton(xwidget.Secondary, "Set up a new system", p.found)),
-			way(look.IconEye, "Try the demo",
-				"Explore Settle with made-up people, rooms and bookings. "+
-					"The demo is saved separately, and you can leave it at any time.",
-				xwidget.NewButton(xwidget.Secondary, "Open the demo", p.chooseDemoRole))),
-		xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Body, "If you already use Settle on another computer, or have lost your data:"),
-			xwidget.Flow(look.Space8, xwidget.NewButton(xwidget.Quiet, "Add this computer", p.another),
-				xwidget.NewButton(xwidget.Quiet, "Restore a backup", p.restore))),
-		xwidget.NewText(xwidget.Caption, "Your data will be saved in "+p.backend.Folder()+"."))
-}
-
-func way(icon look.Icon, title, sentence string, act fyne.CanvasObject) fyne.CanvasObject {
-	heading := xwidget.Row(look.Space8, xwidget.NewGlyph(icon, look.ColorLink, 24), xwidget.Grow(xwidget.NewText(xwidget.Heading, title)))
-	return xwidget.NewCard(xwidget.VBox(look.Space16, heading, xwidget.NewText(xwidget.Body, sentence), xwidget.Row(0, act)))
 }
 
 // demo builds the demo system.

@@ -1,0 +1,80 @@
+package firstrun_test
+
+import (
+	"testing"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/internal/access"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/test/expect"
+)
+
+const inThePicture = "Book for £120 a week"
+
+// textSize is a backend with a text size.
+type textSize struct {
+	*backend
+	percent string
+}
+
+func (s textSize) Setting(key string) string {
+	return map[string]string{ui.SettingTextSize: s.percent}[key]
+}
+
+func (textSize) SetSetting(_, _ string) {}
+
+func TestThePictureGivesWayToTheChoices(t *testing.T) {
+	for _, c := range []struct {
+		name    string
+		size    fyne.Size
+		percent string
+		shown   bool
+	}{
+		{"a laptop", fyne.NewSize(1366, 690), "", true},
+		{"a narrow window", fyne.NewSize(1024, 768), "", false},
+		{"a low window", fyne.NewSize(1366, 500), "", false},
+		{"large text on a large screen", fyne.NewSize(1700, 960), "150", false},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			w := start(t, textSize{&backend{}, c.percent})
+			w.Resize(c.size)
+			uitest.Wants(t, w.Content(), "Staff offer spare rooms", "Open the demo", "Add this computer", "Restore a backup")
+			if c.shown {
+				expect.Contains(t, uitest.Painted(w.Content()), inThePicture)
+			} else {
+				expect.Lacks(t, uitest.Painted(w.Content()), inThePicture)
+			}
+		})
+	}
+}
+
+func TestThePictureIsOnlyOnTheWelcomeScreen(t *testing.T) {
+	w := start(t, &backend{})
+	press(t, w, "Join")
+	expect.Lacks(t, uitest.Painted(w.Content()), inThePicture)
+	press(t, w, "Back")
+	expect.Contains(t, uitest.Painted(w.Content()), inThePicture)
+}
+
+type clickable interface {
+	fyne.CanvasObject
+	fyne.Tappable
+}
+
+func TestThePictureIsDecoration(t *testing.T) {
+	w := start(t, &backend{})
+	described := xwidget.Describe(w.Canvas())
+	expect.Equal(t, described.Name, "How would you like to start?")
+	var buttons []string
+	for _, n := range described.Children {
+		expect.Lacks(t, n.Name, "Ancy")
+		if n.Role == access.Button {
+			buttons = append(buttons, n.Name)
+		}
+	}
+	expect.Equal(t, buttons, []string{"Open the demo", "Join", "Set up a new system", "Add this computer", "Restore a backup"})
+	expect.Len(t, uitest.All[clickable](w.Content()), len(buttons))
+}

@@ -119,9 +119,9 @@ func (p *page) run(title string, report func(sentence string), do func(context.C
 			panel = xwidget.NewProgressPanel(title, cancel)
 			p.put(520, panel)
 		})
-		sentence, err := do(ctx, func(done, total int) {
-			p.work.Deliver(func() { panel.SetProgress(done, total) })
-		})
+		sentence, err := do(ctx, inSteps(func(percent int) {
+			p.work.Deliver(func() { panel.SetProgress(percent, 100) })
+		}))
 		ui.LogFailure(do, err)
 		cancelled := ctx.Err() != nil
 		p.work.Deliver(func() {
@@ -140,6 +140,22 @@ func (p *page) run(title string, report func(sentence string), do func(context.C
 			}
 		})
 	})
+}
+
+// inSteps returns a progress callback that shows every fifth per cent. Without a graphics card, painting each report
+// would take longer than the job.
+func inSteps(show func(percent int)) func(done, total int) {
+	const step = 5
+	shown := -1
+	return func(done, total int) {
+		if total <= 0 {
+			return
+		}
+		if percent := 100 * done / total / step * step; percent != shown {
+			shown = percent
+			show(percent)
+		}
+	}
 }
 
 // showNotice shows a notice and its actions before the shell opens.

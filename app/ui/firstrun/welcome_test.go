@@ -1,6 +1,7 @@
 package firstrun_test
 
 import (
+	"context"
 	"testing"
 
 	"fyne.io/fyne/v2"
@@ -77,4 +78,27 @@ func TestThePictureIsDecoration(t *testing.T) {
 	}
 	expect.Equal(t, buttons, []string{"Open the demo", "Join", "Set up a new system", "Add this computer", "Restore a backup"})
 	expect.Len(t, uitest.All[clickable](w.Content()), len(buttons))
+}
+
+// busyDemo reports its progress very often, and records what the page shows of it.
+type busyDemo struct {
+	*backend
+	window fyne.Window
+	shown  map[int]bool
+}
+
+func (b *busyDemo) Demo(_ context.Context, progress func(done, total int)) error {
+	for done := range 1001 {
+		progress(done, 1000)
+		b.shown[uitest.All[*xwidget.ProgressPanel](b.window.Content())[0].Done] = true
+	}
+	return nil
+}
+
+func TestProgressIsPaintedInAFewSteps(t *testing.T) {
+	b := &busyDemo{backend: &backend{}, shown: map[int]bool{}}
+	b.window = start(t, b)
+	press(t, b.window, "Open the demo")
+	expect.Equal(t, len(b.shown), 21)
+	expect.Equal(t, b.shown[100], true)
 }

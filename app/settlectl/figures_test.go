@@ -262,12 +262,16 @@ func (y *demoYear) tax(t *testing.T) {
 		t.Fatalf("only %d hosts", len(hosts))
 	}
 	for host, want := range hosts {
-		s := y.computerOf(t, must(y.store.RoomDetail(t.Context(), rooms[host])).Facts.Host)
+		room := must(y.store.RoomDetail(t.Context(), rooms[host]))
+		s, tax := y.store, []string{"tax", "--for", room.HostPerson().String()}
+		if host != "Lucy Amankwah" { // who cannot be invited while her placements are stopped
+			s, tax = y.computerOf(t, room.HostPerson()), []string{"tax"}
+		}
 		var years []struct {
 			year
 			From string
 		}
-		ctl(t, s, &years, "tax")
+		ctl(t, s, &years, tax...)
 		got := map[string]year{}
 		for _, r := range years {
 			if r.Expected > 0 {

@@ -31,8 +31,8 @@ func DemoFolder(dir string, role marketplace.Roles) string { return demo.Folder(
 // IsDemoRole reports whether dir is a folder that [DemoFolder] gives for one role.
 func IsDemoRole(dir string) bool { return demo.IsRole(dir) }
 
-// ShareDemo exchanges changes between one of the demo's roles and its founder, who passes them on to the
-// others. It does nothing for any other store.
+// ShareDemo exchanges changes between one of the demo's folders and its founder, who passes them on to the
+// others. The computers that manage a calendar answer at once. It does nothing for any other store.
 func ShareDemo(ctx context.Context, store *sqlite.Store, o sqlite.Options) error {
 	return demo.Share(ctx, store, func(dir string) (*sqlite.Store, error) { return Open(ctx, dir, o) })
 }

@@ -98,10 +98,10 @@ func nameIn(person string) string {
 	return person[:strings.LastIndex(person, " ")]
 }
 
-// leadOf returns who looks after a trust's arrivals.
+// leadOf returns who looks after a trust's arrivals and manages its calendars.
 func leadOf(org string) string {
-	if name, ok := demoLeads[org]; ok {
-		return name
+	if org == shownLeadOrg {
+		return shownLead
 	}
 	return founderName
 }

@@ -22,7 +22,7 @@ func (s *stage) commutes() {
 		state(royalSurrey, commute.Train, 45, "weyside", "weyside2")
 		state(eastSurrey, commute.Walk, 5, "canada", "canada2")
 		state(eastSurrey, commute.Bus, 20, "colliers", "colliers2", "heath")
-		state(stPeters, commute.Walk, 5, "abbey", "abbey2", "abbey3")
+		state(stPeters, commute.Walk, 5, "holloway", "abbey", "abbey2", "abbey3")
 		state(stPeters, commute.Bus, 15, "ferry", "crouch", "crouch2")
 		_, err := s.founder.do(s.ctx, all...)
 		return err

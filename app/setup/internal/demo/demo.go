@@ -37,9 +37,6 @@ const firstDay = -365
 // demoCap is the cap of the demo's first months in per cent; the usual one follows.
 const demoCap = 92
 
-// demoLeads is the leads with a computer of their own, by trust. The founder looks after the others.
-var demoLeads = map[string]string{"RTP": "Tom Okafor", "RTK": shownLead}
-
 // Build creates the demo in dir and closes it. When it fails it leaves nothing behind.
 func Build(ctx context.Context, dir string, ref *assets.Reference, now time.Time, progress func(done, total int)) (err error) {
 	if progress == nil {
@@ -56,8 +53,6 @@ func Build(ctx context.Context, dir string, ref *assets.Reference, now time.Time
 	if err != nil {
 		return err
 	}
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel() // stops the background drawing
 	s, err := foundDemo(ctx, scene, ref, now)
 	if err != nil {
 		return errors.Join(err, os.RemoveAll(scene))
@@ -137,7 +132,7 @@ func moveInto(dir, from string) error {
 func foundDemo(ctx context.Context, scene string, ref *assets.Reference, now time.Time) (*stage, error) {
 	s := &stage{
 		ctx: ctx, ref: ref, today: marketplace.DateOf(now), dir: scene, players: map[string]*player{}, persons: map[string]marketplace.ID{},
-		rooms: map[string]*demoRoom{}, arrivals: map[string]marketplace.ID{}, orgs: map[string]string{}, booked: map[string]*bookingScript{}, blobs: map[picture]storedPhoto{},
+		rooms: map[string]*demoRoom{}, arrivals: map[string]marketplace.ID{}, orgs: map[string]string{}, booked: map[string]*bookingScript{},
 	}
 	s.end, s.clock = now, s.time(firstDay, 9)
 	limit := rents.FirstCap(ref, s.date(firstDay))
@@ -169,6 +164,7 @@ func foundDemo(ctx context.Context, scene string, ref *assets.Reference, now tim
 // runYear schedules the year's events and runs them.
 func (s *stage) runYear(progress func(done, total int)) error {
 	s.people()
+	s.handOver()
 	s.photos()
 	s.listings()
 	s.commutes()
@@ -197,6 +193,6 @@ func (s *stage) runYear(progress func(done, total int)) error {
 var demoNear = map[string][]string{
 	"RA2": {"attic", "tannery", "stag1", "orchard", "gardenview", "tannery2", "weyside", "stag3", "gardenview2", "stag2", "weyside2", "m1", "stag4", "farnham", "m3", "m2"},
 	"RTP": {"colliers", "canada", "heath", "canada2", "m5", "m7", "m6", "colliers2"},
-	"RTK": {"ferry", "abbey", "crouch", "abbey2", "crouch2", "m8", "m9", "abbey3"},
+	"RTK": {"ferry", "abbey", "crouch", "abbey2", "crouch2", "holloway", "m9", "abbey3"},
 	"RXX": {"tannery2", "gravel", "stag3", "farnham", "m10", "m11", "crouch2", "stag4"},
 }

@@ -53,7 +53,7 @@ func TestDemoIsALivedInSystem(t *testing.T) {
 	report, err := s.Verify(ctx, nil)
 	expect.NoError(t, err)
 	expect.Len(t, report.Problems, 0)
-	expect.AtLeast(t, report.Devices, 10)
+	expect.Equal(t, report.Devices, 7) // the founder, the 5 roles and another trust's lead
 	t.Run("a folder in use is left alone", func(t *testing.T) {
 		before, err := s.Digest(ctx)
 		if err != nil {

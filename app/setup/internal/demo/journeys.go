@@ -7,7 +7,7 @@ import (
 )
 
 // leadPhones is the number that each lead gives to guests.
-var leadPhones = map[string]string{founderName: "07700 900800", "Tom Okafor": "07700 900803", "Helen Marsh": "07700 900804"}
+var leadPhones = map[string]string{founderName: "07700 900800", otherLead: "07700 900803", shownLead: "07700 900804"}
 
 // journeys plans teams, answers and ticks for those who landed lately or land soon. A few are left with a gap.
 func (s *stage) journeys() {
@@ -26,6 +26,10 @@ func (s *stage) welcomeCall(name string, c cohort) marketplace.Command {
 	if c.day == 18 || c.day == 53 || slices.Contains([]string{"Asha Varghese", "Kareena Joseph", "Ifeoma Okeke", "Liezl Garcia", "Cherry Bautista", "Meera Krishnan", "Rosalie Tan"}, name) {
 		buddy, matchBy = marketplace.WishYes, byLanguageAndOrigin
 	}
+	lead := leadOf(c.org)
+	if c.org == "RTP" {
+		lead = otherLead
+	}
 	all := []marketplace.Command{
 		marketplace.RecordAnswers{Arrival: id, Buddy: buddy, Texts: map[marketplace.Field]string{
 			marketplace.FieldContactBy: "Please text first, then call after 6pm", marketplace.FieldHelp: "bank,gp",
@@ -33,7 +37,7 @@ func (s *stage) welcomeCall(name string, c cohort) marketplace.Command {
 			marketplace.FieldMotives: "To train in critical care and be closer to family in Leeds.", marketplace.FieldWorries: "Having enough money " +
 				"until the first payday, and the cold weather.",
 		}},
-		marketplace.NameTeam{Arrival: id, Role: marketplace.TeamLead, Person: s.persons[leadOf(c.org)], Contact: leadPhones[leadOf(c.org)]},
+		marketplace.NameTeam{Arrival: id, Role: marketplace.TeamLead, Person: s.persons[lead], Contact: leadPhones[lead]},
 		marketplace.NameTeam{Arrival: id, Role: marketplace.TeamManager, Name: "Claire Denholm", Contact: "07700 900801"},
 		marketplace.TickStep{Arrival: id, Step: marketplace.DayStart, State: marketplace.StepPlanned, On: s.date(c.day + 6)},
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
 )
 
 // emailOf is empty for some names, so that some people have no email address.
@@ -16,7 +17,7 @@ func emailOf(name string) string {
 }
 
 // notices fills the call sheet. The founder's computer plays the node, so that no answer waits for one that does not
-// exist. It runs last, and only records the emails.
+// exist. It runs last, and only records the emails and calls.
 func (s *stage) notices() {
 	s.on(-1, 21, func() error {
 		store := s.founder.store
@@ -42,6 +43,25 @@ func (s *stage) notices() {
 		for _, e := range emails {
 			sent = append(sent, e.Record(marketplace.NoticeMailed)...)
 		}
-		return errorOnly(s.founder.do(s.ctx, sent))
+		phoned, err := s.newsForHosts()
+		if err != nil {
+			return err
+		}
+		return errorOnly(s.founder.do(s.ctx, append(sent, phoned...)))
 	})
+}
+
+// newsForHosts records that the hosts who have only a phone have had their news. Their questions stay open.
+func (s *stage) newsForHosts() (told marketplace.RecordNotices, _ error) {
+	all, err := s.founder.store.Notices(s.ctx, marketplace.ID{})
+	if err != nil {
+		return nil, err
+	}
+	for _, n := range notice.CallSheet(all) {
+		byPhone := !n.Room.IsZero() && !n.Person.IsZero() && !n.UsesSettle
+		if byPhone && !n.NeedsAnswer() {
+			told = append(told, n.Told(marketplace.InstantOf(s.clock))...)
+		}
+	}
+	return told, nil
 }

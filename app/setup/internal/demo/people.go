@@ -2,11 +2,15 @@ package demo
 
 import (
 	"errors"
-	"slices"
+	"fmt"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/rents"
 )
+
+// otherLead has a computer, or his trust would count as having no lead. It manages no calendar and is not kept, and the
+// founder records his work.
+const otherLead = "Tom Okafor"
 
 // people schedules the joining of leads and hosts, and the recording of homes.
 func (s *stage) people() {
@@ -17,19 +21,20 @@ func (s *stage) people() {
 			return err
 		}
 		return errors.Join(
-			s.join(demoLeads["RTP"], "RTP", marketplace.RoleLead|marketplace.RoleVolunteer),
-			s.join(shownLead, "RTK", marketplace.RoleLead),
+			s.join(shownLead, shownLeadOrg, marketplace.RoleLead),
+			s.join(shownHost, shownLeadOrg, marketplace.RoleHost),
+			s.join(otherLead, "RTP", marketplace.RoleLead|marketplace.RoleVolunteer),
 			s.join(shownCoordinator, founderOrg, marketplace.RoleCoordinator),
 			s.houses(),
 		)
 	})
-	s.on(firstDay+1, 9, s.list)
 	for i, h := range demoHosts() {
-		day := firstDay + 2
-		if h.name == founderName {
-			day = firstDay + 1
+		s.host(h, fmt.Sprint("01632 96011", i))
+	}
+	for _, r := range s.order {
+		if r.host == "" {
+			s.act(firstDay+1, 11, hostOf(r), func() marketplace.Command { return s.listWithoutHost(r) }, func(id marketplace.ID) { r.id = id })
 		}
-		s.on(day, 9+i, func() error { return s.host(h) })
 	}
 	// A listing lasts six months, so owners reconfirm twice.
 	for _, day := range []int{-190, -25} {
@@ -79,87 +84,31 @@ func (s *stage) houses() error {
 	return nil
 }
 
-// host lets a host join, add their home, claim their rooms and complete what a guest needs to know of them.
-func (s *stage) host(h demoHost) error {
-	if _, ok := s.players[h.name]; !ok {
-		roles := marketplace.RoleHost | marketplace.RoleVolunteer
-		if h.name == shownHost {
-			roles = marketplace.RoleHost
-		}
-		if err := s.join(h.name, h.org, roles); err != nil {
-			return err
-		}
-	}
-	p := s.players[h.name]
-	allowance := marketplace.AllowanceFull
+// host schedules a host's home and rooms. A lead records them for a host who has only a phone.
+func (s *stage) host(h demoHost, phone string) {
+	rooms := s.roomsOf(h.name)
+	by, allowance := hostOf(rooms[0]), marketplace.AllowanceFull
 	if h.shared {
 		allowance = marketplace.AllowanceShared
 	}
-	return s.with(p, func() error {
-		began, err := p.do(s.ctx, marketplace.AddHome{LodgerLimit: h.lodgers, Allowance: allowance, Address: h.address})
-		if err != nil {
-			return err
-		}
-		rooms := s.roomsOf(h.name)
-		var commands []marketplace.Command
-		for _, r := range rooms {
-			r.home = began[0]
-			if p == s.founder {
-				commands = append(commands, s.ownRoom(r, h))
-			} else {
-				commands = append(commands, marketplace.ClaimRoom{Room: r.id, Home: r.home})
-			}
-		}
-		if began, err = p.do(s.ctx, commands...); err != nil {
-			return err
-		}
-		if p == s.founder {
-			for i, r := range rooms {
-				r.id = began[i]
-			}
-			return nil
-		}
-		return s.complete(p, h, rooms)
-	})
-}
-
-// mainHome is what every host of the demo declares.
-var mainHome = marketplace.Declaration{Premises: marketplace.MainHome, Consents: true}
-
-// ownRoom lists a room in the founder's home.
-func (s *stage) ownRoom(r *demoRoom, h demoHost) marketplace.Command {
-	f := s.facts(r)
-	f.Household = marketplace.Household{Adults: h.adults, Children: h.children, Languages: h.languages}
-	r.listed = f
-	return marketplace.ListRoom{
-		Facts: f, Words: marketplace.RoomWords{Title: r.title, Description: r.about, HouseRules: h.rules},
-		Contact: marketplace.RoomContact{Phone: "01632 960101", Email: "megan.ellis@example.org", DoorNotes: h.door},
-		Safety:  s.safety("Ward manager"), Week: s.rent(f.Area, r.share), Live: !r.draft, Declared: mainHome,
-	}
-}
-
-// complete adds the details that the imported list lacked.
-func (s *stage) complete(p *player, h demoHost, rooms []*demoRoom) error {
-	var commands []marketplace.Command
-	safety := s.safety("Ward manager")
+	var home marketplace.ID
+	s.on(firstDay+1, 9, func() error { return s.member(h.name, h.org, marketplace.RoleHost|marketplace.RoleVolunteer) })
+	s.act(firstDay+1, 10, by, func() marketplace.Command {
+		return marketplace.AddHome{For: s.persons[h.name], LodgerLimit: h.lodgers, Allowance: allowance, Address: h.address}
+	}, func(id marketplace.ID) { home = id })
 	for _, r := range rooms {
-		f := s.facts(r)
-		f.Home = r.home
-		f.Household = marketplace.Household{Adults: h.adults, Children: h.children, Languages: h.languages}
-		r.listed = f
-		commands = append(commands, marketplace.ChangeRoom{
-			Room: r.id, Facts: f, Words: &marketplace.RoomWords{Title: r.title, Description: r.about, HouseRules: h.rules},
-			Contact: marketplace.RoomContact{Phone: "01632 960" + phoneEnd(h.name), Email: emailOf(h.name), DoorNotes: h.door}.Changed(marketplace.RoomContact{}), Safety: &safety,
-			Declared: &mainHome,
-		})
+		s.act(firstDay+1, 11, by, func() marketplace.Command {
+			r.home = home
+			r.listed = s.facts(r)
+			r.listed.Household = marketplace.Household{Adults: h.adults, Children: h.children, Languages: h.languages}
+			return marketplace.ListRoom{
+				For: s.persons[h.name], Facts: r.listed, Words: marketplace.RoomWords{Title: r.title, Description: r.about, HouseRules: h.rules},
+				Contact: marketplace.RoomContact{Phone: phone, DoorNotes: h.door},
+				Safety:  s.safety("Ward manager"), Week: s.rent(r.listed.Area, r.share), Live: !r.draft,
+				Declared: marketplace.Declaration{Premises: marketplace.MainHome, Consents: true},
+			}
+		}, func(id marketplace.ID) { r.id = id })
 	}
-	return errorOnly(p.do(s.ctx, commands...))
-}
-
-// phoneEnd returns the last three digits of an invented telephone number.
-func phoneEnd(name string) string {
-	i := slices.IndexFunc(demoHosts(), func(h demoHost) bool { return h.name == name })
-	return "11" + string(rune('0'+i%10))
 }
 
 func (s *stage) roomsOf(host string) []*demoRoom {

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/feature/catchup"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assess"
 )
@@ -150,7 +151,8 @@ func (s *stage) earlierSupport(t demoTrust) marketplace.Command {
 				i := slices.IndexFunc(assess.CoverSteps, func(c assess.Choice) bool { return c.Key == step.Key })
 				given := i >= 0 && (3*n+i)%10 < t.ticked+i%3/2
 				recent := step.Due >= s.date(-30) && step.Due <= s.today // would be a task on Home
-				if (given || recent) && !step.Answered() && !j.Stopped {
+				expected := recent || step.Key == catchup.First          // so would the first call, however late
+				if (given || expected) && !step.Answered() && !j.Stopped {
 					all.Commands = append(all.Commands, j.Tick(step.Key, marketplace.StepDone, min(step.Due, j.Today)))
 				}
 			}

@@ -1,7 +1,6 @@
 package demo
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"path/filepath"
@@ -21,7 +20,13 @@ const (
 	shownCoordinator = "Judith Amery"
 )
 
-// demoRole is a person whose computer is kept, in a folder inside the founder's.
+// shownLeadOrg is the trust of the lead and the host.
+const shownLeadOrg = "RTK"
+
+// handoverDay is when the lead takes over her trust. The founder does her work until then, which saves sharing each step.
+const handoverDay = -90
+
+// demoRole is a person whose computer is a folder inside the founder's.
 type demoRole struct {
 	role         marketplace.Roles
 	name, folder string
@@ -52,20 +57,15 @@ func IsRole(dir string) bool {
 	return slices.ContainsFunc(demoRoles, func(r demoRole) bool { return r.folder == folder }) && sqlite.Exists(demo)
 }
 
-// Share exchanges changes between one of the demo's roles and its founder, who passes them on to the
-// others. It does nothing for any other store. open opens the founder's folder.
-func Share(ctx context.Context, store *sqlite.Store, open func(dir string) (*sqlite.Store, error)) (err error) {
-	if !IsRole(store.Dir()) {
-		return nil
+// handOver gives the lead her trust's calendars, so that she can book a room in one call.
+func (s *stage) handOver() {
+	for _, r := range s.order {
+		if hostOf(r) == shownLead {
+			s.founderActs(handoverDay, 0, func() marketplace.Command {
+				return marketplace.HandKeeper{Room: r.id, To: s.players[shownLead].store.Device()}
+			}, nil)
+		}
 	}
-	founder, err := open(filepath.Dir(filepath.Clean(store.Dir())))
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, founder.Close()) }()
-	s := &stage{ctx: ctx, founder: &player{store: founder}}
-	// The second round carries what each wrote in reply.
-	return errors.Join(s.syncStores(&player{store: store}), s.syncStores(&player{store: store}))
 }
 
 // ownContacts lets the people who are shown enter their contact details, as someone with a computer would.
@@ -76,7 +76,7 @@ func (s *stage) ownContacts() {
 	}
 }
 
-// prepareRoles gives the computers that are kept every change and photo, and takes them off the network.
+// prepareRoles gives the roles' computers every change and photo, and takes them off the network.
 func (s *stage) prepareRoles() error {
 	err := s.founder.store.SetSetting(s.ctx, offlineSetting, "yes")
 	for _, r := range demoRoles {
@@ -86,32 +86,8 @@ func (s *stage) prepareRoles() error {
 			err = errors.Join(err, s.copyPhotos(p))
 		}
 	}
-	return err
-}
-
-// copyPhotos gives a host the photos of their rooms, and anyone else all of them.
-func (s *stage) copyPhotos(to *player) error {
-	rooms := s.roomsOf(to.name)
-	if len(rooms) == 0 {
-		rooms = s.order
-	}
-	copied := map[picture]bool{}
-	for _, r := range rooms {
-		for _, p := range r.photos() {
-			if copied[p] {
-				continue
-			}
-			copied[p] = true
-			jpeg, err := s.founder.store.Photo(s.ctx, s.blobs[p].id)
-			if err == nil {
-				err = to.store.PutBlob(s.ctx, jpeg)
-			}
-			if err != nil {
-				return err
-			}
-		}
-	}
-	return nil
+	entries, errEntries := s.founderEntries()
+	return errors.Join(err, errEntries, s.founder.store.SetSetting(s.ctx, answeredSetting, entries))
 }
 
 // keepRoles moves the closed stores into the founder's folder.

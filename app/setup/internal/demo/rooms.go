@@ -21,13 +21,13 @@ type demoRoom struct {
 	bed      marketplace.Bed
 	bath     marketplace.Bathroom
 	features marketplace.Features
-	look     picture
+	look     string // which photo of a bedroom
 
 	id   marketplace.ID
 	home marketplace.ID
 }
 
-// demoHost is a host of the demo system with a computer of their own.
+// demoHost is a host of the demo system. Only the founder and [shownHost] have a computer.
 type demoHost struct {
 	name, org, address string
 	adults, children   int
@@ -70,8 +70,12 @@ func demoHosts() []demoHost {
 			"Please be quiet during the day if anyone is sleeping after a night shift.", "It’s the blue door next to the bakery.", 2, false},
 		{"Lucy Amankwah", "RXX", "18 Gravel Hill, Leatherhead", 2, 0, []string{"en", "ak", "ee"}, "You’re welcome to " +
 			"join us for Sunday lunch. Please finish in the bathroom by 7am.", "Ring the top bell, and mind the step.", 1, false},
-		{"Peter Lindqvist", "RTP", "5 Heathfield Close, Reigate", 2, 0, []string{"en", "sv"}, "Please keep bikes in " +
-			"the shed. The recycling goes out on Thursdays.", "Come through the garden to the back door.", 1, false},
+		{
+			"Hazel Trent", "RTK", "6 Holloway Mews, Chertsey", 2, 0,
+			[]string{"en"},
+			"Please lock the back door at night.",
+			"It’s the last house on the left.", 1, false,
+		},
 		{"Carol Deakin", "RA2", "2 Weyside, Godalming", 1, 0, []string{"en"}, "This is a women-only home, and the kitchen is vegetarian.", "Number 2 is the cottage behind number 4.", 2, false},
 	}
 }
@@ -79,77 +83,77 @@ func demoHosts() []demoHost {
 func demoRooms() []demoRoom {
 	return []demoRoom{
 		{key: "attic", host: founderName, org: "RA2", outcode: "GU1", share: 88, title: "Sunny attic room, ten minutes' walk to the hospital bus", about: "A large attic room " +
-			"with a desk by the window. You’ll have your own shelf in the fridge. Buses to Royal Surrey run every 10 minutes.", bed: double, bath: common, features: quiet | marketplace.BusNearby | marketplace.Storage, look: picture{0, 0}},
+			"with a desk by the window. You’ll have your own shelf in the fridge. Buses to Royal Surrey run every 10 minutes.", bed: double, bath: common, features: quiet | marketplace.BusNearby | marketplace.Storage, look: "1a"},
 		{key: "lark", host: founderName, org: "RA2", outcode: "GU1", share: 80, title: "Small room with a view of the garden", about: "A quiet single room " +
-			"at the back of the house. You’re welcome to use the garden too.", bed: single, bath: common, features: basics | marketplace.Garden | marketplace.Lock, look: picture{1, 1}},
-		{key: "sewing", host: founderName, org: "RA2", outcode: "GU1", share: 82, draft: true, title: "Small back bedroom", about: "This room is not ready yet.", bed: single, bath: common, features: basics, look: picture{4, 5}},
+			"at the back of the house. You’re welcome to use the garden too.", bed: single, bath: common, features: basics | marketplace.Garden | marketplace.Lock, look: "2a"},
+		{key: "sewing", host: founderName, org: "RA2", outcode: "GU1", share: 82, draft: true, title: "Small back bedroom", about: "This room is not ready yet.", bed: single, bath: common, features: basics, look: "5a"},
 		{key: "tannery", host: "Joan Whitfield", org: "RA2", outcode: "GU2", share: 86, title: "Quiet double room, five minutes from Royal Surrey", about: "I’m a retired " +
-			"theatre nurse, so I know how tiring night shifts are. The room is very quiet and has blackout blinds.", bed: double, bath: common, features: quiet | marketplace.BusNearby, look: picture{2, 2}},
+			"theatre nurse, so I know how tiring night shifts are. The room is very quiet and has blackout blinds.", bed: double, bath: common, features: quiet | marketplace.BusNearby, look: "3a"},
 		{key: "tannery2", host: "Joan Whitfield", org: "RA2", outcode: "GU2", share: 78, title: "Single room near the university", about: "A simple, warm room " +
-			"close to the shops and buses. There’s a bike you can borrow.", bed: single, bath: common, features: basics | marketplace.Bicycle | marketplace.Desk, look: picture{3, 3}},
+			"close to the shops and buses. There’s a bike you can borrow.", bed: single, bath: common, features: basics | marketplace.Bicycle | marketplace.Desk, look: "4a"},
 		{key: "orchard", host: "Daniel Osei", org: "RA2", outcode: "GU1", share: 84, title: "Room with a family from Ghana, near Guildford station", about: "We came to the UK " +
 			"as nurses in 2009 and remember our first week well. We can show you the bank, the buses and where to buy the " +
-			"best plantain.", bed: double, bath: common, features: basics | marketplace.TrainNearby | marketplace.Lock, look: picture{4, 4}},
+			"best plantain.", bed: double, bath: common, features: basics | marketplace.TrainNearby | marketplace.Lock, look: "5b"},
 		{key: "colliers", host: "Ruth Hanley", org: "RTP", outcode: "RH1", share: 85, title: "Garden room close to East Surrey Hospital", about: "A ground-floor room " +
-			"with a door to the garden. We’re a lively family, but we’ll give you space when you need it.", bed: double, bath: private, features: quiet | marketplace.Garden | marketplace.Parking | marketplace.StepFree, look: picture{5, 5}},
+			"with a door to the garden. We’re a lively family, but we’ll give you space when you need it.", bed: double, bath: private, features: quiet | marketplace.Garden | marketplace.Parking | marketplace.StepFree, look: "6a"},
 		{key: "colliers2", host: "Ruth Hanley", org: "RTP", outcode: "RH1", share: 76, title: "Twin room for 2 friends arriving together", about: "The room has 2 " +
-			"full-size beds, 2 desks and plenty of storage. It would suit colleagues who already know each other.", bed: twin, bath: common, features: basics | marketplace.Desk | marketplace.CouplesWelcome, look: picture{1, 6}},
+			"full-size beds, 2 desks and plenty of storage. It would suit colleagues who already know each other.", bed: twin, bath: common, features: basics | marketplace.Desk | marketplace.CouplesWelcome, look: "2b"},
 		{key: "ferry", host: "Imran Siddiqui", org: "RTK", outcode: "KT16", share: 82, title: "Room by the river in Chertsey, halal kitchen", about: "St Peter's is 8 " +
-			"minutes away by bus. We have a prayer space at home, and there’s a mosque in Addlestone.", bed: double, bath: common, features: quiet | marketplace.HalalKitchen | marketplace.Parking, look: picture{2, 7}},
+			"minutes away by bus. We have a prayer space at home, and there’s a mosque in Addlestone.", bed: double, bath: common, features: quiet | marketplace.HalalKitchen | marketplace.Parking, look: "3b"},
 		{key: "crouch", host: "Beth Carver", org: "RTK", outcode: "KT15", share: 74, title: "Cosy double room above the bakery", about: "You’ll wake up to " +
-			"the smell of fresh bread. I work nights myself, so the flat is quiet during the day.", bed: double, bath: common, features: basics | marketplace.TrainNearby | marketplace.TV, look: picture{0, 8}},
+			"the smell of fresh bread. I work nights myself, so the flat is quiet during the day.", bed: double, bath: common, features: basics | marketplace.TrainNearby | marketplace.TV, look: "1b"},
 		{key: "crouch2", host: "Beth Carver", org: "RTK", outcode: "KT15", share: 70, title: "Small single room with a big desk", about: "Ideal if you’re " +
-			"studying for an exam. You can use the printer in the hall.", bed: single, bath: common, features: basics | marketplace.Desk | marketplace.TrainNearby, look: picture{3, 9}},
+			"studying for an exam. You can use the printer in the hall.", bed: single, bath: common, features: basics | marketplace.Desk | marketplace.TrainNearby, look: "4b"},
+		{key: "holloway", host: "Hazel Trent", org: "RTK", outcode: "KT16", share: 66, title: "Double room near St Peter's", about: "The hospital " +
+			"is at the end of our road, so you can walk to work.", bed: double, bath: common, features: quiet | marketplace.BusNearby, look: "5c"},
 		{key: "gravel", host: "Lucy Amankwah", org: "RXX", outcode: "KT22", share: 84, title: "En-suite room above the High Street", about: "You’ll have your " +
-			"own shower and kettle, and a view over Leatherhead. There are trains to Epsom and Guildford.", bed: double, bath: private, features: quiet | marketplace.TrainNearby, look: picture{4, 10}},
-		{key: "heath", host: "Peter Lindqvist", org: "RTP", outcode: "RH2", share: 83, title: "Quiet room on the heath, near the East Surrey bus", about: "A bright room with " +
-			"lots of books. You can keep a bike in the shed. The hospital is 20 minutes away on the 430 bus.", bed: single, bath: private, features: quiet | marketplace.Bicycle | marketplace.Garden, look: picture{5, 11}},
+			"own shower and kettle, and a view over Leatherhead. There are trains to Epsom and Guildford.", bed: double, bath: private, features: quiet | marketplace.TrainNearby, look: "5a"},
 		{key: "weyside", host: "Carol Deakin", org: "RA2", outcode: "GU7", share: 81, title: "Cottage room in a women-only home", about: "An old cottage by " +
-			"the River Wey. Milford Hospital is a 5-minute drive, and Godalming station is a 10-minute walk.", bed: double, bath: common, features: quiet | marketplace.WomenOnly | marketplace.VegetarianKitchen | marketplace.NoPets, look: picture{0, 12}},
+			"the River Wey. Milford Hospital is a 5-minute drive, and Godalming station is a 10-minute walk.", bed: double, bath: common, features: quiet | marketplace.WomenOnly | marketplace.VegetarianKitchen | marketplace.NoPets, look: "1c"},
 		{key: "weyside2", host: "Carol Deakin", org: "RA2", outcode: "GU7", share: 72, title: "Small bedroom with a river view", about: "A small, simple " +
-			"room with a bed, a clothes rail and a view of the river.", bed: single, bath: common, features: basics | marketplace.WomenOnly | marketplace.VegetarianKitchen, look: picture{1, 13}},
+			"room with a bed, a clothes rail and a view of the river.", bed: single, bath: common, features: basics | marketplace.WomenOnly | marketplace.VegetarianKitchen, look: "2c"},
 
 		{key: "stag1", org: residences, supply: university, outcode: "GU2", share: 87, title: "Student residence: en-suite room with a shared kitchen", about: "This is room 12, in " +
-			"a house shared by 8 people. It is cleaned every week. The hospital is across the road.", bed: single, bath: private, features: quiet | marketplace.StepFree, look: picture{3, 14}},
+			"a house shared by 8 people. It is cleaned every week. The hospital is across the road.", bed: single, bath: private, features: quiet | marketplace.StepFree, look: "4c"},
 		{key: "stag2", org: residences, supply: university, outcode: "GU2", share: 87, title: "Student residence: en-suite room on the ground floor", about: "There is step-free " +
-			"access from the street to the room and shower. The laundry is in the next block.", bed: single, bath: private, features: quiet | marketplace.StepFree, look: picture{3, 15}},
-		{key: "stag3", org: residences, supply: university, outcode: "GU2", share: 74, title: "Student residence: standard room", about: "The bathroom is shared by 4 people and the kitchen by 8. The bus stop is a minute’s walk away.", bed: single, bath: common, features: basics | marketplace.Desk | marketplace.Lock, look: picture{3, 16}},
+			"access from the street to the room and shower. The laundry is in the next block.", bed: single, bath: private, features: quiet | marketplace.StepFree, look: "4a"},
+		{key: "stag3", org: residences, supply: university, outcode: "GU2", share: 74, title: "Student residence: standard room", about: "The bathroom is shared by 4 people and the kitchen by 8. The bus stop is a minute’s walk away.", bed: single, bath: common, features: basics | marketplace.Desk | marketplace.Lock, look: "4b"},
 		{key: "stag4", org: residences, supply: university, outcode: "GU2", share: 74, title: "Student residence: quiet standard room", about: "This room overlooks " +
-			"the playing fields. The bathroom is shared by 4 people.", bed: single, bath: common, features: quiet, look: picture{1, 17}},
+			"the playing fields. The bathroom is shared by 4 people.", bed: single, bath: common, features: quiet, look: "2a"},
 		{key: "stag5", org: residences, supply: university, outcode: "GU2", share: 90, title: "Student residence: studio for two", about: "A studio with a " +
-			"double bed and its own kitchen and shower. It is suitable for couples.", bed: double, bath: private, features: quiet | marketplace.CouplesWelcome, look: picture{4, 18}},
+			"double bed and its own kitchen and shower. It is suitable for couples.", bed: double, bath: private, features: quiet | marketplace.CouplesWelcome, look: "5b"},
 
 		{key: "gardenview", org: "RA2", supply: trustOwned, outcode: "GU2", share: 79, title: "Garden View House: room 4", about: "A trust-owned house " +
-			"on the hospital site, with 6 bedrooms, 2 kitchens and a garden.", bed: single, bath: common, features: quiet | marketplace.Garden, look: picture{2, 19}},
+			"on the hospital site, with 6 bedrooms, 2 kitchens and a garden.", bed: single, bath: common, features: quiet | marketplace.Garden, look: "3c"},
 		{key: "gardenview2", org: "RA2", supply: trustOwned, outcode: "GU2", share: 79, title: "Garden View House: room 5", about: "This room is next " +
-			"to the quieter kitchen. The wards are a 4-minute walk away.", bed: single, bath: common, features: quiet | marketplace.Garden, look: picture{0, 20}},
+			"to the quieter kitchen. The wards are a 4-minute walk away.", bed: single, bath: common, features: quiet | marketplace.Garden, look: "1a"},
 		{key: "gardenview3", org: "RA2", supply: trustOwned, outcode: "GU2", share: 91, title: "Garden View House: family room", about: "A large room for " +
-			"parents arriving with children. We can provide a cot if you need one.", bed: double, bath: private, features: quiet | marketplace.ChildrenWelcome | marketplace.CouplesWelcome, look: picture{4, 21}},
+			"parents arriving with children. We can provide a cot if you need one.", bed: double, bath: private, features: quiet | marketplace.ChildrenWelcome | marketplace.CouplesWelcome, look: "5c"},
 		{key: "canada", org: "RTP", supply: trustOwned, outcode: "RH1", share: 82, title: "Canada Court: room 11", about: "Staff accommodation " +
-			"next to East Surrey Hospital. A warden is on site during the day.", bed: single, bath: common, features: quiet, look: picture{5, 22}},
+			"next to East Surrey Hospital. A warden is on site during the day.", bed: single, bath: common, features: quiet, look: "6c"},
 		{key: "canada2", org: "RTP", supply: trustOwned, outcode: "RH1", share: 82, title: "Canada Court: room 14", about: "A corner room with " +
-			"2 windows. There is a warden during the day and a porter at night.", bed: single, bath: common, features: quiet, look: picture{2, 23}},
+			"2 windows. There is a warden during the day and a porter at night.", bed: single, bath: common, features: quiet, look: "3a"},
 		{key: "abbey", org: "RTK", supply: trustOwned, outcode: "KT16", share: 68, title: "Abbey Lodge: room 2", about: "This room is on the " +
-			"St Peter's Hospital site. The bathroom is shared by 3 people.", bed: single, bath: common, features: basics | marketplace.Lock, look: picture{0, 24}},
+			"St Peter's Hospital site. The bathroom is shared by 3 people.", bed: single, bath: common, features: basics | marketplace.Lock, look: "1b"},
 		{key: "abbey2", org: "RTK", supply: trustOwned, outcode: "KT16", share: 68, title: "Abbey Lodge: room 3", about: "This room is on the " +
-			"St Peter's Hospital site and faces away from the road.", bed: single, bath: common, features: basics | marketplace.Lock, look: picture{1, 25}},
+			"St Peter's Hospital site and faces away from the road.", bed: single, bath: common, features: basics | marketplace.Lock, look: "2b"},
 		{key: "abbey3", org: "RTK", supply: trustOwned, outcode: "KT16", share: 75, title: "Abbey Lodge: accessible room", about: "This room has wide " +
-			"doors, a wet room and an alarm cord to call the porter.", bed: single, bath: private, features: quiet | marketplace.StepFree, look: picture{3, 26}},
+			"doors, a wet room and an alarm cord to call the porter.", bed: single, bath: private, features: quiet | marketplace.StepFree, look: "4c"},
 		{key: "farnham", org: "RXX", supply: trustOwned, outcode: "GU2", share: 76, title: "Staff flat at Farnham Road: room A", about: "A flat for 3 " +
-			"people, just behind the hospital. The town centre is a short walk down the hill.", bed: single, bath: common, features: basics | marketplace.Lock | marketplace.Desk, look: picture{5, 27}},
+			"people, just behind the hospital. The town centre is a short walk down the hill.", bed: single, bath: common, features: basics | marketplace.Lock | marketplace.Desk, look: "6a"},
 
-		{key: "m1", org: "RA2", outcode: "GU4", share: 75, title: "Double room in Burpham", bed: double, bath: common, features: basics | marketplace.Parking, look: picture{2, 28}},
-		{key: "m2", org: "RA2", outcode: "GU21", share: 77, title: "Room in Woking, close to the station", bed: double, bath: common, features: basics | marketplace.TrainNearby, look: picture{4, 29}},
-		{key: "m3", org: "RA2", outcode: "GU22", share: 82, title: "Loft room in Old Woking", bed: double, bath: private, features: basics | marketplace.Desk, look: picture{0, 30}},
-		{key: "m4", org: "RA2", outcode: "GU3", share: 70, title: "Room in Normandy village, car needed", bed: single, bath: common, features: basics | marketplace.Parking | marketplace.Garden, look: picture{5, 31}},
-		{key: "m5", org: "RTP", outcode: "RH6", share: 80, title: "Room in Horley, ten minutes from Gatwick", bed: double, bath: common, features: basics | marketplace.TrainNearby, look: picture{1, 32}},
-		{key: "m6", org: "RTP", outcode: "RH4", share: 84, title: "Room in Dorking with a view of the hills", bed: double, bath: common, features: basics | marketplace.Garden, look: picture{2, 33}},
-		{key: "m7", org: "RTP", outcode: "RH1", share: 72, title: "Single room near Redhill station", bed: single, bath: common, features: basics | marketplace.TrainNearby | marketplace.Lock, look: picture{3, 34}},
-		{key: "m8", org: "RTK", outcode: "KT12", share: 66, title: "Room in Walton, bus to St Peter's", bed: double, bath: common, features: basics | marketplace.BusNearby, look: picture{4, 35}},
-		{key: "m9", org: "RTK", outcode: "KT13", share: 71, title: "Room in Weybridge with its own bathroom", bed: double, bath: private, features: quiet, look: picture{0, 36}},
-		{key: "m10", org: "RXX", outcode: "KT22", share: 73, title: "Room near Leatherhead leisure centre", bed: single, bath: common, features: basics, look: picture{1, 37}},
-		{key: "m11", org: "RXX", outcode: "KT18", share: 79, title: "Room by Epsom Downs", bed: double, bath: common, features: basics | marketplace.Garden, look: picture{5, 38}},
-		{key: "m12", org: "RDU", outcode: "GU16", share: 78, title: "Room in Frimley, walk to the hospital", bed: double, bath: common, features: basics | marketplace.Lock, look: picture{2, 39}},
+		{key: "m1", org: "RA2", outcode: "GU4", share: 75, title: "Double room in Burpham", bed: double, bath: common, features: basics | marketplace.Parking, look: "3b"},
+		{key: "m2", org: "RA2", outcode: "GU21", share: 77, title: "Room in Woking, close to the station", bed: double, bath: common, features: basics | marketplace.TrainNearby, look: "5a"},
+		{key: "m3", org: "RA2", outcode: "GU22", share: 82, title: "Loft room in Old Woking", bed: double, bath: private, features: basics | marketplace.Desk, look: "1c"},
+		{key: "m4", org: "RA2", outcode: "GU3", share: 70, title: "Room in Normandy village, car needed", bed: single, bath: common, features: basics | marketplace.Parking | marketplace.Garden, look: "6b"},
+		{key: "m5", org: "RTP", outcode: "RH6", share: 80, title: "Room in Horley, ten minutes from Gatwick", bed: double, bath: common, features: basics | marketplace.TrainNearby, look: "2c"},
+		{key: "m6", org: "RTP", outcode: "RH4", share: 84, title: "Room in Dorking with a view of the hills", bed: double, bath: common, features: basics | marketplace.Garden, look: "3c"},
+		{key: "m7", org: "RTP", outcode: "RH1", share: 72, title: "Single room near Redhill station", bed: single, bath: common, features: basics | marketplace.TrainNearby | marketplace.Lock, look: "4a"},
+		{key: "heath", org: "RTP", outcode: "RH2", share: 83, title: "Quiet room on the heath, near the East Surrey bus", bed: single, bath: private, features: quiet | marketplace.Garden, look: "6b"},
+		{key: "m9", org: "RTK", outcode: "KT13", share: 71, title: "Room in Weybridge with its own bathroom", bed: double, bath: private, features: quiet, look: "1a"},
+		{key: "m10", org: "RXX", outcode: "KT22", share: 73, title: "Room near Leatherhead leisure centre", bed: single, bath: common, features: basics, look: "2a"},
+		{key: "m11", org: "RXX", outcode: "KT18", share: 79, title: "Room by Epsom Downs", bed: double, bath: common, features: basics | marketplace.Garden, look: "6c"},
+		{key: "m12", org: "RDU", outcode: "GU16", share: 78, title: "Room in Frimley, walk to the hospital", bed: double, bath: common, features: basics | marketplace.Lock, look: "3a"},
 	}
 }
 
@@ -182,33 +186,20 @@ func (s *stage) facts(r *demoRoom) marketplace.RoomFacts {
 	return f
 }
 
-// list lists the organisations' rooms and those of a first list from the trusts, as the coordinator.
-func (s *stage) list() error {
-	var commands []marketplace.Command
-	var listed []*demoRoom
-	for _, r := range s.order {
-		if r.host == founderName {
-			continue
-		}
-		f := s.facts(r)
-		r.listed = f
-		c := marketplace.ListRoom{Facts: f, Words: marketplace.RoomWords{Title: r.title, Description: r.about}, Week: s.rent(f.Area, r.share), Live: true}
-		if r.supply == marketplace.SupplyHome {
-			c.Facts.Import, c.Facts.Pending = marketplace.ImportKey(marketplace.AggregateRoom, "demo", r.key), true
-			c.Facts.Guards = 0
-		} else {
-			c.Safety = s.safety("Estates team")
-			c.Declared.Premises = r.supply.Premises()[0]
-		}
-		commands, listed = append(commands, c), append(listed, r)
+// listWithoutHost lists an organisation's room, or one from a trust's first list that no host has claimed.
+func (s *stage) listWithoutHost(r *demoRoom) marketplace.Command {
+	r.listed = s.facts(r)
+	c := marketplace.ListRoom{
+		Facts: r.listed, Words: marketplace.RoomWords{Title: r.title, Description: r.about}, Week: s.rent(r.listed.Area, r.share), Live: true,
 	}
-	began, err := s.founder.do(s.ctx, commands...)
-	for i, r := range listed {
-		if err == nil {
-			r.id = began[i]
-		}
+	if r.supply == marketplace.SupplyHome {
+		c.Facts.Import, c.Facts.Pending = marketplace.ImportKey(marketplace.AggregateRoom, "demo", r.key), true
+		c.Facts.Guards = 0
+	} else {
+		c.Safety = s.safety("Estates team")
+		c.Declared.Premises = r.supply.Premises()[0]
 	}
-	return err
+	return c
 }
 
 // safety is checks of last month.

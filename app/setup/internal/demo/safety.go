@@ -8,9 +8,6 @@ import (
 	"settle.example/settle/marketplace/safety"
 )
 
-// secondLead works with the founder, who can neither approve herself nor ask her own guests how they are.
-const secondLead = "Nisha Kapoor"
-
 // unsafeGuest is the guest who needs another room.
 const unsafeGuest = "Miriam Lungu"
 
@@ -34,12 +31,11 @@ func (s *stage) approvals() {
 		}, nil)
 	}
 	const start = firstDay + 3
-	s.on(start, 9, func() error { return s.join(secondLead, founderOrg, marketplace.RoleLead) })
-	approve(start, secondLead, all, start, founderName)
-	approve(start, founderName, usual.Host, start-20, "Joan Whitfield", "Imran Siddiqui", "Beth Carver")
-	approve(start, founderName, usual.Host, start-6, "Lucy Amankwah", "Peter Lindqvist")
+	approve(start, shownCoordinator, all, start, founderName) // who cannot approve herself
+	approve(start, founderName, usual.Host, start-20, "Joan Whitfield", "Imran Siddiqui", "Beth Carver", "Hazel Trent")
+	approve(start, founderName, usual.Host, start-6, "Lucy Amankwah")
 	approve(start, founderName, all, start-6, "Ruth Hanley")
-	approve(start, founderName, usual.Volunteer, start, demoLeads["RTP"])
+	approve(start, founderName, usual.Volunteer, start, otherLead)
 	// These two were checked before the scheme moved to Settle.
 	approve(start, founderName, all, 35-twoYears, "Daniel Osei")
 	approve(start, founderName, usual.Host, -12-twoYears, "Carol Deakin")
@@ -47,7 +43,7 @@ func (s *stage) approvals() {
 	approve(-70, founderName, usual.Driver, -135, "Colin Ashby", "Dev Malhotra")
 	approve(-70, founderName, usual.Driver, -80, "Nora Quinlan", "Sunil Rao")
 	approve(-70, founderName, usual.Volunteer, -78, "Abigail Nkosi", "Marites Villanueva")
-	approve(-35, founderName, usual.Volunteer, -60, "Ravi Chandran", "Frances Doyle", "Samira Karim")
+	approve(-35, founderName, usual.Volunteer, -60, "Peter Lindqvist", "Ravi Chandran", "Frances Doyle", "Samira Karim")
 	approve(-35, founderName, usual.Volunteer, -36, "Bindu Mathai")
 	approve(-35, founderName, usual.Driver, -36, "Graham Tull")
 
@@ -115,7 +111,7 @@ func (s *stage) incidents() {
 	bills := report(-4, founderName, "Samuel Addo", safety.KindMoney,
 		"Samuel has been asked for an extra £15 a week for electricity. His booking says that bills are included.")
 	s.founderActs(-4, 12, func() marketplace.Command {
-		return safety.TakeIncident{Incident: *bills, Owner: s.persons[demoLeads["RTK"]]}
+		return safety.TakeIncident{Incident: *bills, Owner: s.persons[shownLead]}
 	}, nil)
 	note(-2, bills, "I have told Samuel that he does not need to pay this. Helen will go through the agreement with Imran.")
 

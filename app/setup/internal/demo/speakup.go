@@ -10,15 +10,10 @@ const demoGuardian = "Ruth Calloway"
 
 // speakUp schedules the guardians, and a closed, an open and a new concern.
 func (s *stage) speakUp() {
-	s.on(firstDay, 11, func() error {
-		if err := s.join(demoGuardian, founderOrg, marketplace.RoleGuardian); err != nil {
-			return err
-		}
-		return s.join("Idris Penhale", "RTP", marketplace.RoleGuardian)
-	})
+	s.on(firstDay, 11, func() error { return s.join(demoGuardian, founderOrg, marketplace.RoleGuardian) })
 	s.guardianDetails(demoGuardian, "01632 960140", "Monday to Friday, 8am to 6pm")
 	s.guardianDetails(founderName, "01632 960141", "Tuesday and Thursday, 9am to 5pm")
-	s.guardianDetails("Idris Penhale", "01632 960142", "Monday to Friday, 9am to 5pm")
+	s.on(firstDay, 12, func() error { return s.guardianByPhone("Idris Penhale", "RTP", "01632 960142") })
 	s.on(firstDay, 12, func() error { return s.guardianByPhone("Moira Fenwick", "RTK", "01632 960143") })
 	s.concern(-48, "Our study days for the OSCE keep being cancelled. The exam is in 3 weeks and we have had no practice.",
 		"Thank you for telling me. The education team has now set aside 2 study days a week for you. "+
@@ -63,7 +58,7 @@ func (s *stage) concern(day int, text, reply string, closed bool) {
 		if err != nil {
 			return err
 		}
-		p := s.players[demoLeads["RTK"]]
+		p := s.players[shownLead]
 		return s.with(p, func() error {
 			_, err := speakup.Raise(s.ctx, p.store, speakup.Draft{Text: text, To: speakup.Local(all)})
 			return err

@@ -32,7 +32,6 @@ type stage struct {
 	orgs     map[string]string // each guest's organisation
 	arrivals map[string]marketplace.ID
 	booked   map[string]*bookingScript // each guest's last booking
-	blobs    map[picture]storedPhoto
 	events   []event
 }
 
@@ -58,6 +57,9 @@ func (s *stage) on(day, hour int, do func() error) {
 
 // act schedules a command, which is built when it is due. began, if not nil, receives the id that it created.
 func (s *stage) act(day, hour int, who string, command func() marketplace.Command, began func(marketplace.ID)) {
+	if who == shownLead && day < handoverDay {
+		who = founderName
+	}
 	s.events = append(s.events, event{day: day, hour: hour, who: who, command: command, began: began})
 }
 
@@ -176,9 +178,9 @@ func (s *stage) with(p *player, act func() error) error {
 	return s.copyEntries(p, s.founder)
 }
 
-// syncStores syncs two stores.
+// syncStores syncs a person with the founder, and brings back what their computer wrote in reply.
 func (s *stage) syncStores(p *player) error {
-	return errors.Join(s.copyEntries(p, s.founder), s.copyEntries(s.founder, p))
+	return errors.Join(s.copyEntries(p, s.founder), s.copyEntries(s.founder, p), s.copyEntries(p, s.founder))
 }
 
 // copyEntries copies the entries that one store has and another lacks.

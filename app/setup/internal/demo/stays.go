@@ -156,6 +156,9 @@ func (s *stage) vacant(org string, dates marketplace.Range, taken map[string][]m
 func (s *stage) plan(p *bookingScript) {
 	r := s.rooms[p.room]
 	lead, host := leadOf(s.orgs[p.guest]), hostOf(r)
+	if p.until == inConflict { // which takes 2 computers
+		lead = shownCoordinator
+	}
 	asked := p.asked
 	if asked == 0 {
 		asked = max(p.from-30, firstDay+6)
@@ -173,7 +176,7 @@ func (s *stage) plan(p *bookingScript) {
 		return
 	}
 	step(asked+1, 12, host, func() marketplace.Command {
-		if r.host == "" {
+		if host != r.host {
 			return marketplace.AcceptBooking{Booking: p.booking, Via: marketplace.ViaPhone}
 		}
 		return marketplace.AcceptBooking{Booking: p.booking}
@@ -205,7 +208,7 @@ func (s *stage) plan(p *bookingScript) {
 		return
 	}
 	if p.from < 7 { // nobody has seen the check yet of those who come later
-		step(min(p.from, 0)-2, 10, founderName, func() marketplace.Command { return marketplace.RecordRightToRent{Booking: p.booking, ByHost: true} })
+		step(min(p.from, -2), arrivalHour, founderName, func() marketplace.Command { return marketplace.RecordRightToRent{Booking: p.booking, ByHost: true} })
 	}
 	switch p.until {
 	case confirmOnly:
@@ -232,11 +235,7 @@ func (s *stage) request(p *bookingScript) marketplace.Command {
 
 // stay plans the arrival, a longer stay and the leaving.
 func (s *stage) stay(p *bookingScript, lead, host string) {
-	marks := founderName
-	if host == "Joan Whitfield" || host == "Ruth Hanley" { // who mark it themselves
-		marks = host
-	}
-	s.act(p.from, 18, marks, func() marketplace.Command { return marketplace.MarkArrived{Booking: p.booking} }, nil)
+	s.act(p.from, arrivalHour, founderName, func() marketplace.Command { return marketplace.MarkArrived{Booking: p.booking} }, nil)
 	leave := p.from + p.nights
 	if p.extend > 0 {
 		s.act(leave-12, 10, lead, func() marketplace.Command {
@@ -251,27 +250,30 @@ func (s *stage) stay(p *bookingScript, lead, host string) {
 	if p.until == arriveOnly || p.until == movesOn || leave >= 0 {
 		return
 	}
-	s.act(leave, 8, marks, func() marketplace.Command { return marketplace.MarkLeft{Booking: p.booking, Reason: p.then} }, nil)
+	s.act(leave, 8, founderName, func() marketplace.Command { return marketplace.MarkLeft{Booking: p.booking, Reason: p.then} }, nil)
 }
+
+// arrivalHour is when a guest's right to rent and arrival are recorded, in one batch.
+const arrivalHour = 18
 
 // lapsedAfter is how many days after a request the next day's yes has lapsed, even at Easter or Christmas.
 const lapsedAfter = 9
 
-// conflict has the lead confirm in time while offline, and the host release the nights meanwhile.
+// conflict has the coordinator confirm in time while offline, and the founder release the nights meanwhile.
 func (s *stage) conflict(p *bookingScript, asked int) {
-	lead := func() *player { return s.players[leadOf(s.orgs[p.guest])] }
-	s.on(asked+2, 11, func() error { return s.copyEntries(s.founder, lead()) })
-	s.on(asked+3, 11, func() error { return errorOnly(lead().do(s.ctx, marketplace.ConfirmBooking{Booking: p.booking})) })
+	offline := func() *player { return s.players[shownCoordinator] }
+	s.on(asked+2, 11, func() error { return s.copyEntries(s.founder, offline()) })
+	s.on(asked+3, 11, func() error { return errorOnly(offline().do(s.ctx, marketplace.ConfirmBooking{Booking: p.booking})) })
 	s.act(asked+lapsedAfter, 10, founderName, func() marketplace.Command { return marketplace.ReleaseBooking{Booking: p.booking} }, nil)
-	s.on(asked+lapsedAfter+1, 9, func() error { return s.syncStores(lead()) })
+	s.on(asked+lapsedAfter+1, 9, func() error { return s.copyEntries(offline(), s.founder) })
 }
 
-// hostOf is whose computer answers for a room: its host's, or the founder's, where the host is told by telephone.
+// hostOf is whose computer answers for a room: its host's if they have one, or else that of the lead who phones them.
 func hostOf(r *demoRoom) string {
-	if r.host == "" {
-		return founderName
+	if r.host == shownHost {
+		return shownHost
 	}
-	return r.host
+	return leadOf(r.org)
 }
 
 // errorOnly drops the created ids and returns the error.

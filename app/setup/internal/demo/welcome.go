@@ -82,7 +82,7 @@ func demoPairings() []*demoPairing {
 }
 
 // welcome schedules offers and pairings. Volunteers without a computer answer by telephone. The founder's computer
-// keeps every offer.
+// keeps the offers, and hands those of the lead's trust to her.
 func (s *stage) welcome() {
 	offers := map[string]marketplace.ID{}
 	s.on(-37, 9, func() error { return s.join(shownVolunteer, founderOrg, marketplace.RoleVolunteer) })
@@ -96,6 +96,11 @@ func (s *stage) welcome() {
 				Title: o.title, Note: o.note,
 			}
 		}, func(id marketplace.ID) { offers[o.key] = id })
+		if o.org == shownLeadOrg {
+			s.founderActs(-1, 19, func() marketplace.Command {
+				return marketplace.HandOffer{Offer: offers[o.key], To: s.players[shownLead].store.Device()}
+			}, nil)
+		}
 		if o.to != marketplace.OfferOpen {
 			s.founderActs(-10, 19, func() marketplace.Command { return marketplace.MoveOffer{Offer: offers[o.key], To: o.to} }, nil)
 		}

@@ -1,0 +1,198 @@
+//go:build trials
+
+package demo_test
+
+import (
+	"os"
+	"testing"
+	"time"
+
+	"settle.example/settle/app/setup"
+	"settle.example/settle/assets"
+	"settle.example/settle/internal/feature/phonecall"
+	"settle.example/settle/internal/feature/roomsearch"
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/assess"
+	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+func TestWhatEachRoleTriesFirstWorksToTheEnd(t *testing.T) {
+	built := t.TempDir()
+	expect.NoError(t, build(t, built, demoNow))
+	const founder = 0
+	for _, c := range []struct {
+		name string
+		role marketplace.Roles
+		try  func(*testing.T, *sqlite.Store)
+	}{
+		{"most hosts have only a phone", founder, hostsHaveOnlyAPhone},
+		{"the lead books the first room by phone", marketplace.RoleLead, bookByPhone},
+		{"the lead books the trust's own room", marketplace.RoleLead, bookOwnRoom},
+		{"the lead has no calls about guests who have left", marketplace.RoleLead, noOldCalls},
+		{"the lead extends a stay with a host who has a computer", marketplace.RoleLead, extend("Samuel Addo")},
+		{"the coordinator extends a stay in the lead's calendar", marketplace.RoleCoordinator, extend("Priscilla Asante")},
+		{"so does the founder", founder, extend("Priscilla Asante")},
+		{"the host accepts", marketplace.RoleHost, acceptRequest},
+		{"the coordinator opens the board paper", marketplace.RoleCoordinator, openBoardPaper},
+		{"every calendar is on a computer that answers", founder, calendarsAreHere},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			dir := t.TempDir()
+			expect.NoError(t, os.CopyFS(dir, os.DirFS(built)))
+			c.try(t, open(t, setup.DemoFolder(dir, c.role), demoNow))
+		})
+	}
+}
+
+func hostOf(t *testing.T, s *sqlite.Store, room marketplace.ID) (host *notice.Agreement) {
+	t.Helper()
+	expect.NoError(t, s.WithView(t.Context(), func(v marketplace.View) error {
+		r, err := v.Room(room)
+		if err != nil {
+			return err
+		}
+		host, err = phonecall.Host(v, r, marketplace.ID{})
+		return err
+	}))
+	return host
+}
+
+func hostsHaveOnlyAPhone(t *testing.T, s *sqlite.Store) {
+	rooms, err := s.Rooms(t.Context(), marketplace.RoomFilter{Limit: 500})
+	expect.NoError(t, err)
+	hosts, byPhone := map[marketplace.ID]bool{}, map[marketplace.ID]bool{}
+	for _, r := range rooms {
+		if host := hostOf(t, s, r.Room); !host.Person.IsZero() {
+			hosts[host.Person] = true
+			if !host.UsesSettle {
+				byPhone[host.Person] = true
+			}
+		}
+	}
+	expect.Equal(t, len(hosts), 9)
+	expect.Equal(t, len(byPhone), 7)
+}
+
+// chartFor returns the rooms that the chart offers a guest, in its order, and a request that lacks only the room.
+func chartFor(t *testing.T, s *sqlite.Store, name string) ([]marketplace.RoomHit, marketplace.RequestBooking) {
+	t.Helper()
+	guests, err := s.Arrivals(t.Context(), marketplace.ArrivalFilter{Text: name, WithoutBed: true})
+	expect.NoError(t, err)
+	expect.Len(t, guests, 1)
+	ref, err := assets.Builtin()
+	expect.NoError(t, err)
+	guest := &guests[0]
+	nights := marketplace.Range{From: guest.At.Date(), To: guest.At.Date() + marketplace.Date(guest.Nights)}
+	choice, err := s.RoomChoice(t.Context(), roomsearch.For(ref, guest, nights))
+	expect.NoError(t, err)
+	roomsearch.Sort(choice.Hits, guest.Needs)
+	return choice.Hits, marketplace.RequestBooking{Arrivals: []marketplace.ID{guest.Arrival}, Dates: nights}
+}
+
+func bookByPhone(t *testing.T, s *sqlite.Store) {
+	hits, request := chartFor(t, s, "Ancy Cherian")
+	request.Room = hits[0].Room
+	expect.Equal(t, hits[0].Findings, 0)
+	me, err := s.Me(t.Context())
+	expect.NoError(t, err)
+	expect.Equal(t, phonecall.IsUsual(hostOf(t, s, request.Room), me.Person), true)
+	room, err := s.RoomDetail(t.Context(), request.Room)
+	expect.NoError(t, err)
+	expect.Equal(t, room.Clearance.Warning(), "")
+	expect.Equal(t, room.Facts.Lacks().Warning(), "")
+
+	receipt, err := s.Do(t.Context(), marketplace.BookByPhone{Request: &request, Answer: marketplace.PhoneBook})
+	expect.NoError(t, err)
+	result, err := phonecall.AfterHost(t.Context(), s, receipt.Began[0], "")
+	expect.NoError(t, err)
+	expect.Equal(t, result.State, phonecall.Booked)
+	expect.Contains(t, result.ToTell.Phone, "01632 960")
+	booking, err := s.BookingDetail(t.Context(), receipt.Began[0])
+	expect.NoError(t, err)
+	expect.Equal(t, booking.Address, "6 Holloway Mews, Chertsey")
+}
+
+func bookOwnRoom(t *testing.T, s *sqlite.Store) {
+	hits, request := chartFor(t, s, "Sana Malik")
+	expect.Contains(t, hits[1].Title, "Abbey Lodge")
+	request.Room = hits[1].Room
+	receipt, err := s.Do(t.Context(), marketplace.BookOwnRoom{Room: request.Room, Request: request})
+	expect.NoError(t, err)
+	result, err := phonecall.AfterHost(t.Context(), s, receipt.Began[0], "")
+	expect.NoError(t, err)
+	expect.Equal(t, result.State, phonecall.Booked)
+}
+
+func noOldCalls(t *testing.T, s *sqlite.Store) {
+	today, err := s.Today(t.Context())
+	expect.NoError(t, err)
+	expect.AtLeast(t, len(today.Tasks), 1)
+	for _, task := range today.Tasks {
+		expect.Lacks(t, task.Title, "has arrived safely")
+	}
+}
+
+// extend returns a test that agrees 3 more nights for a guest, while every other computer is closed.
+func extend(guest string) func(*testing.T, *sqlite.Store) {
+	return func(t *testing.T, s *sqlite.Store) {
+		ctx := t.Context()
+		stays, err := s.Bookings(ctx, marketplace.BookingFilter{Text: guest})
+		expect.NoError(t, err)
+		expect.Len(t, stays, 1)
+		id, longer := stays[0].Booking, stays[0].Dates
+		longer.To += 3
+		_, err = s.Do(ctx, marketplace.ProposeChange{Booking: id, Side: marketplace.SideGuest, Dates: longer})
+		expect.NoError(t, err)
+		_, err = s.Do(ctx, marketplace.AnswerChange{Booking: id, Agree: true})
+		expect.NoError(t, err)
+		expect.NoError(t, setup.ShareDemo(ctx, s, sqlite.Options{Now: func() time.Time { return demoNow }}))
+
+		stay, err := s.BookingDetail(ctx, id)
+		expect.NoError(t, err)
+		expect.Equal(t, stay.Dates, longer)
+		turns, err := s.Turns(ctx, []marketplace.ID{id})
+		expect.NoError(t, err)
+		expect.Equal(t, turns[id].For, marketplace.WaitsForNobody)
+	}
+}
+
+func acceptRequest(t *testing.T, s *sqlite.Store) {
+	asked, err := s.Bookings(t.Context(), marketplace.BookingFilter{States: []marketplace.BookingState{marketplace.StateRequested}})
+	expect.NoError(t, err)
+	expect.Len(t, asked, 1)
+	_, err = s.Do(t.Context(), marketplace.AcceptBooking{Booking: asked[0].Booking})
+	expect.NoError(t, err)
+	booking, err := s.BookingDetail(t.Context(), asked[0].Booking)
+	expect.NoError(t, err)
+	expect.Equal(t, booking.State, marketplace.StateAccepted)
+}
+
+func openBoardPaper(t *testing.T, s *sqlite.Store) {
+	progress, err := assess.Read(t.Context(), s, demoNow)
+	expect.NoError(t, err)
+	paper, err := progress.BoardPaper(t.Context(), assess.PaperPeriod{})
+	expect.NoError(t, err)
+	expect.Equal(t, paper.Subtitle, "1 May 2026 to 31 October 2026")
+	expect.AtLeast(t, len(paper.Sections), paper.Front+1)
+}
+
+func calendarsAreHere(t *testing.T, s *sqlite.Store) {
+	lead := open(t, setup.DemoFolder(s.Dir(), marketplace.RoleLead), demoNow).Device()
+	host := open(t, setup.DemoFolder(s.Dir(), marketplace.RoleHost), demoNow).Device()
+	rooms, err := s.Rooms(t.Context(), marketplace.RoomFilter{Limit: 500})
+	expect.NoError(t, err)
+	for _, r := range rooms {
+		want := s.Device()
+		switch {
+		case r.HostName == "Imran Siddiqui":
+			want = host
+		case r.HostOrg == "RTK":
+			want = lead
+		}
+		room, err := s.RoomDetail(t.Context(), r.Room)
+		expect.NoError(t, err)
+		expect.Equal(t, room.Room.Keeper, want, r.Title)
+	}
+}

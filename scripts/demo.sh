@@ -13,7 +13,7 @@ demo=$work/demo
 # found_demo builds settlectl and founds the demo system with it.
 found_demo() {
   scripts/build.sh settlectl
-  TMPDIR=$work "$ctl" --data "$demo" --now "$now" demo >"$work/demo.log" 2>&1 ||
+  "$ctl" --data "$demo" --now "$now" demo >"$work/demo.log" 2>&1 ||
     fail "the demo system could not be founded: $(tail -n 3 "$work/demo.log")"
 }
 

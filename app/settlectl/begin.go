@@ -126,7 +126,7 @@ func (c *foundCmd) founding(ref *assets.Reference) (f setup.Founding, err error)
 // demoCmd founds the demo system.
 type demoCmd struct{}
 
-// Run founds it in the data folder, or in a new one where none was named, and shares it with two more computers.
+// Run founds it in the data folder, or in a new one where none was named, and shares a booking between three of its computers.
 func (c *demoCmd) Run(e *env) error {
 	collectLessOften()
 	ref, err := assets.Builtin()
@@ -147,12 +147,8 @@ func (c *demoCmd) Run(e *env) error {
 		return err
 	}
 	e.dir = dir
-	others, err := os.MkdirTemp("", "settle-demo-others-")
-	if err != nil {
-		return err
-	}
 	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
-		came, err := e.share(s, me, dir, others)
+		came, err := e.share(s, me, dir)
 		if err != nil {
 			return err
 		}

@@ -11,7 +11,6 @@ import (
 // BenchmarkDemo runs the whole command: a year's work, then sharing it between 3 computers.
 func BenchmarkDemo(b *testing.B) {
 	b.Setenv("SETTLE_KEYRING", "off")
-	b.Setenv("TMPDIR", b.TempDir()) // the command leaves 2 computers' folders there
 	for b.Loop() {
 		var messages strings.Builder
 		e := &env{ctx: b.Context(), out: io.Discard, err: &messages}

@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"errors"
-	"path/filepath"
 	"time"
 
 	"settle.example/settle/app/replication"
@@ -11,7 +10,6 @@ import (
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/gossip"
-	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -34,9 +32,9 @@ type shared struct {
 	Again    time.Duration // time to converge
 }
 
-// share invites computers of two other trusts. One lists a room and the other books it while the founder's is offline.
-// Then all three converge.
-func (e *env) share(first *sqlite.Store, me marketplace.Me, dir, others string) (out shared, err error) {
+// share connects the computers of the demo's founder, host and lead. The lead books the host's room while the founder
+// is offline. Then all three converge.
+func (e *env) share(first *sqlite.Store, me marketplace.Me, dir string) (out shared, err error) {
 	a := &machine{name: me.Name, org: me.OrgName, folder: dir, store: first}
 	out.Machines = []*machine{a}
 	defer func() {
@@ -47,28 +45,20 @@ func (e *env) share(first *sqlite.Store, me marketplace.Me, dir, others string) 
 			}
 		}
 	}()
-	if err := a.connect(e.ctx); err != nil {
-		return out, err
-	}
-	for _, p := range []marketplace.InvitePerson{
-		{Name: "Nia Fairweather", Org: "RTP", Roles: marketplace.RoleHost},
-		{Name: "Omar Haddad", Org: "RXX", Roles: marketplace.RoleLead},
-	} {
-		m, err := e.inviteAndJoin(a, p, filepath.Join(others, p.Org))
+	for _, role := range []marketplace.Roles{marketplace.RoleHost, marketplace.RoleLead} {
+		m, err := e.openMachine(setup.DemoFolder(dir, role))
 		if err != nil {
 			return out, err
 		}
 		out.Machines = append(out.Machines, m)
 	}
 	host, lead := out.Machines[1], out.Machines[2]
-	if _, err := e.allEqual(out.Machines...); err != nil {
+	if err := host.connect(e.ctx); err != nil {
 		return out, err
 	}
-	if err := a.disconnect(); err != nil {
+	if err := lead.connect(e.ctx, host.at()); err != nil {
 		return out, err
 	}
-	// The two that are left find each other by the addresses that each knows.
-	lead.service.AddPeers(host.at())
 	if err := e.book(host, lead, &out); err != nil {
 		return out, err
 	}
@@ -114,58 +104,28 @@ func (m *machine) at() gossip.Address {
 	return gossip.Address{Device: oplog.DeviceID(m.store.Device()), Address: m.service.Address()}
 }
 
-// inviteAndJoin invites somebody at one computer and joins at another, whose data goes into folder.
-func (e *env) inviteAndJoin(at *machine, p marketplace.InvitePerson, folder string) (*machine, error) {
-	here := at.at()
-	i, err := at.store.Invite(e.ctx, p, identity.Address{HostPort: here.Address, Device: here.Device})
+// openMachine opens the computer whose data is in folder.
+func (e *env) openMachine(folder string) (*machine, error) {
+	store, err := setup.Open(e.ctx, folder, setup.Options(e.now, ""))
 	if err != nil {
 		return nil, err
 	}
-	m := &machine{name: p.Name, folder: folder}
-	if m.store, err = replication.Join(e.ctx, folder, replication.Invitation{Invitation: i}, setup.Options(e.now, "")); err != nil {
-		return nil, err
+	me, err := store.Me(e.ctx)
+	if err != nil {
+		return nil, errors.Join(err, store.Close())
 	}
-	if err := m.connect(e.ctx); err != nil {
-		return nil, errors.Join(err, m.store.Close())
-	}
-	err = e.until(func() (bool, error) {
-		me, err := m.store.Me(e.ctx)
-		m.org = me.OrgName
-		return me.Name == p.Name, err
-	})
-	return m, err
+	return &machine{name: me.Name, org: me.OrgName, folder: folder, store: store}, nil
 }
 
-// book lists a room on the host's computer and completes a booking between the two.
+// book completes a booking of the host's room between the two computers.
 func (e *env) book(host, lead *machine, out *shared) error {
-	today := marketplace.DateOf(e.time())
-	home, err := host.store.Do(e.ctx, marketplace.AddHome{LodgerLimit: 1, Address: "3 Invented Lane, Redhill"})
+	rooms, err := host.store.Rooms(e.ctx, marketplace.RoomFilter{Mine: true})
 	if err != nil {
 		return err
 	}
-	out.Room = "Quiet double near East Surrey Hospital"
-	listed, err := host.store.Do(e.ctx, marketplace.ListRoom{
-		Facts: marketplace.RoomFacts{
-			Home: home.Began[0], Outcode: "RH1", Cell: marketplace.Cell{Lat: 5123, Lon: -15}, Area: "Crawley and Reigate", Bed: marketplace.BedDouble,
-			Bathroom: marketplace.BathroomShared, Shared: marketplace.SharedYes, Features: marketplace.Wifi | marketplace.Desk,
-			Included: marketplace.IncludesBills, Guests: 1, Household: marketplace.Household{Adults: 2}, Guards: marketplace.Furnished,
-		},
-		Words:   marketplace.RoomWords{Title: out.Room},
-		Contact: marketplace.RoomContact{Phone: "01632 960100"},
-		Safety:  marketplace.RoomSafety{VouchedBy: "Ward manager", Gas: today - 60, SmokeAlarm: today - 5, COAlarm: today - 5, Electrical: today - 400},
-		Week:    10500, Live: true,
-	})
-	if err != nil {
-		return err
-	}
-	room := listed.Began[0]
-	if err := e.until(func() (bool, error) {
-		_, err := lead.store.RoomDetail(e.ctx, room)
-		return err == nil, unlessMissing(err)
-	}); err != nil {
-		return err
-	}
-	nights := marketplace.Range{From: today + 35, To: today + 63}
+	room, today := rooms[0].Room, marketplace.DateOf(e.time())
+	nights := marketplace.Range{From: today + 77, To: today + 105} // after the request that the host has yet to answer
+	out.Room = rooms[0].Title
 	out.Guest = "Adaeze Nwosu"
 	arrival, err := lead.store.Do(e.ctx, marketplace.RecordArrival{
 		Facts:    marketplace.ArrivalFacts{Group: "nurse", Route: marketplace.RouteInternational, At: marketplace.InstantOf(nights.From.Time()) + 6*3600, Airport: "LHR", Nights: nights.Nights()},

@@ -53,9 +53,10 @@ func (p *page) chooseDemoRole() {
 		xwidget.Columns(3, 300, look.PageGap,
 			as(look.IconRooms, marketplace.RoleHost, "Host", "host", "You have a guest in your spare room, and a new request to answer."),
 			as(look.IconWelcome, marketplace.RoleVolunteer, "Volunteer", "volunteer", "You meet new colleagues at Heathrow and drive them to their rooms."),
-			as(look.IconArrivals, marketplace.RoleLead, "Recruitment lead", "lead", "You find rooms and volunteers for your trust’s new nurses."),
+			as(look.IconArrivals, marketplace.RoleLead, "Recruitment lead", "lead",
+				"You find rooms for your trust’s new nurses. Open Bookings to book one in a phone call."),
 			as(look.IconReports, marketplace.RoleCoordinator, "Coordinator", "coordinator",
-				"You run the scheme for several trusts, and report on the nights provided."),
+				"You run the scheme for several trusts. The board paper is in Reports, under Progress."),
 			as(look.IconLock, marketplace.RoleGuardian, "Guardian", "guardian", "You reply in confidence to colleagues who speak up.")),
 		xwidget.Row(0, xwidget.NewIconButton(xwidget.Quiet, look.IconArrowLeft, "Back", p.start)))
 }

@@ -312,17 +312,12 @@ func (t *tx) checkAwaited(ctx context.Context) error {
 }
 
 // unblocked returns the aggregates whose awaited logs are all complete. A seq of 0 means that no entry is needed.
-func (t *tx) unblocked(ctx context.Context) (ids []marketplace.ID, err error) {
-	err = t.each(ctx, `SELECT subject FROM awaited LEFT JOIN device ON device.key = awaited.device LEFT JOIN fork ON fork.device = device.id
+func (t *tx) unblocked(ctx context.Context) ([]marketplace.ID, error) {
+	return collectColumn[marketplace.ID](ctx, t, `SELECT subject FROM awaited
+		LEFT JOIN device ON device.key = awaited.device LEFT JOIN fork ON fork.device = device.id
 		GROUP BY subject HAVING min(awaited.seq = 0 OR awaited.seq <= ?1 AND
 			(awaited.device = ?2 OR coalesce(device.seq >= min(awaited.seq, coalesce(fork.at, awaited.seq)), 0)))`,
-		[]any{maxSeq, t.meta.self}, func(scan scanner) error {
-			var id marketplace.ID
-			err := scan(&id)
-			ids = append(ids, id)
-			return err
-		})
-	return ids, err
+		[]any{maxSeq, t.meta.self})
 }
 
 // scheduleDuties folds an unblocked aggregate again and schedules its duties.

@@ -84,14 +84,10 @@ func (t *tx) notifyPhoto(ctx context.Context, id marketplace.BlobID) error {
 // which no peer has do not block the rest.
 func (s *Store) MissingBlobs(ctx context.Context, limit int) ([]marketplace.BlobID, error) {
 	var all []marketplace.BlobID
-	err := s.readers.look(ctx, func(q querier) error {
-		return q.each(ctx, `SELECT DISTINCT blob FROM photo WHERE NOT EXISTS (SELECT 1 FROM blob WHERE id = photo.blob) ORDER BY random() LIMIT ?`, []any{limit},
-			func(scan scanner) error {
-				var id marketplace.BlobID
-				err := scan(&id)
-				all = append(all, id)
-				return err
-			})
+	err := s.readers.look(ctx, func(q querier) (err error) {
+		all, err = collectColumn[marketplace.BlobID](ctx, q,
+			`SELECT DISTINCT blob FROM photo WHERE NOT EXISTS (SELECT 1 FROM blob WHERE id = photo.blob) ORDER BY random() LIMIT ?`, []any{limit})
+		return err
 	})
 	return all, err
 }

@@ -25,8 +25,7 @@ func (t *tx) releasePhoto(ctx context.Context, id marketplace.BlobID, after time
 
 // dropPhotos deletes a room's rows in the table photo, and releases the photos that r no longer shows. r may be nil.
 func dropPhotos(ctx context.Context, t *tx, room int64, r *marketplace.Room) error {
-	shown, err := collect(ctx, t, "SELECT blob FROM photo WHERE room = ?", []any{room},
-		func(id *marketplace.BlobID) []any { return []any{id} })
+	shown, err := collectColumn[marketplace.BlobID](ctx, t, "SELECT blob FROM photo WHERE room = ?", []any{room})
 	if err != nil || len(shown) == 0 {
 		return err
 	}

@@ -74,9 +74,9 @@ func (a *asking) currentName(ctx context.Context, booking, guest marketplace.ID,
 // copiedName prefers a copy of the guest's present details, and then the newest. Someone who is kept from the guest only
 // gets the first, because a lead who had not heard of the stop may have written a later one.
 func (a *asking) copiedName(ctx context.Context, booking, guest marketplace.ID, source marketplace.Ref) (string, error) {
-	entries, err := collect(ctx, a, `SELECT c.entry FROM shared_contact c CROSS JOIN entry e ON e.id = c.entry
+	entries, err := collectColumn[int64](ctx, a, `SELECT c.entry FROM shared_contact c CROSS JOIN entry e ON e.id = c.entry
 		WHERE c.person = ?2 AND c.about = ?1 AND (c.source = ?3 OR NOT ?4) ORDER BY c.source = ?3 DESC, e.clock DESC`,
-		[]any{nameCopyID(booking), guest, marketplace.SubjectOf(source), a.mask.hides(guest)}, func(row *int64) []any { return []any{row} })
+		[]any{nameCopyID(booking), guest, marketplace.SubjectOf(source), a.mask.hides(guest)})
 	for _, entry := range entries {
 		if fields, err := a.opened(ctx, entry); err != nil || len(fields) > 0 {
 			return nameIn(fields), err

@@ -125,8 +125,7 @@ func (t *tx) deleteExpired(ctx context.Context) error {
 func (t *tx) reviveEarlyExpired(ctx context.Context) error {
 	const early = `state = {part: expired} AND delete_after >= ? AND entry NOT IN (SELECT entry FROM erased)`
 	today := int64(t.dates.Shown)
-	hidden, err := collect(ctx, t, `SELECT entry FROM part WHERE bytes IS NOT NULL AND `+early, []any{today},
-		func(row *int64) []any { return []any{row} })
+	hidden, err := collectColumn[int64](ctx, t, `SELECT entry FROM part WHERE bytes IS NOT NULL AND `+early, []any{today})
 	if err != nil {
 		return err
 	}

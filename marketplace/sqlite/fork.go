@@ -127,13 +127,8 @@ func (t *tx) truncateLog(ctx context.Context, log deviceLog, cut Cut) error {
 	if err := t.keepTaken(ctx, log.number, cut); err != nil {
 		return err
 	}
-	var touched []int64
-	if err := t.each(ctx, `SELECT DISTINCT aggregate FROM entry WHERE id BETWEEN ? AND ?`, []any{from, to}, func(scan scanner) error {
-		var id int64
-		err := scan(&id)
-		touched = append(touched, id)
-		return err
-	}); err != nil {
+	touched, err := collectColumn[int64](ctx, t, `SELECT DISTINCT aggregate FROM entry WHERE id BETWEEN ? AND ?`, []any{from, to})
+	if err != nil {
 		return err
 	}
 	for _, statement := range []string{

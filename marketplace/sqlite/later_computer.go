@@ -335,12 +335,12 @@ func (a *asking) countAwaited(ctx context.Context) (n int, _ error) {
 	if k, err := a.s.laterKeys(ctx, a.querier); err != nil || k.elsewhere == nil {
 		return 0, err
 	}
-	rows, err := collect(ctx, a, `SELECT b.began_entry FROM room r CROSS JOIN booking b ON b.room = r.room
+	rows, err := collectColumn[int64](ctx, a, `SELECT b.began_entry FROM room r CROSS JOIN booking b ON b.room = r.room
 			WHERE r.host = ?1 AND b.ends >= ?2 AND b.state IN ({booking: requested, accepted, confirmed, arrived})
 			AND (b.deadline = 0 OR b.deadline >= ?3)
 		UNION ALL SELECT p.asked_entry FROM offer o CROSS JOIN pairing p ON p.offer = o.offer
 			WHERE o.volunteer = ?1 AND (p.state = {pairing: accepted} OR p.state = {pairing: asked} AND p.deadline >= ?3)`,
-		[]any{a.me.Person, a.today, a.now}, func(row *int64) []any { return []any{row} })
+		[]any{a.me.Person, a.today, a.now})
 	for _, row := range rows {
 		waiting, err := a.awaitsRow(ctx, row)
 		if err != nil {

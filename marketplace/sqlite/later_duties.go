@@ -272,10 +272,10 @@ func (c *laterComputer) lacks(readers []oplog.RingID) bool {
 
 // keysDue drafts the keys that nobody has passed yet. messages are the rows of new ones.
 func (c *laterComputer) keysDue(ctx context.Context, a *asking, messages []int64) ([]marketplace.Draft, error) {
-	rows, err := collect(ctx, a, `SELECT id FROM entry WHERE outcome = {outcome: applied} AND aggregate IN (SELECT room FROM room WHERE host = ?1
+	rows, err := collectColumn[int64](ctx, a, `SELECT id FROM entry WHERE outcome = {outcome: applied} AND aggregate IN (SELECT room FROM room WHERE host = ?1
 			UNION ALL SELECT home FROM home WHERE host = ?1 UNION ALL SELECT offer FROM offer WHERE volunteer = ?1)
 		UNION SELECT entry FROM member_contact WHERE person = ?1 UNION SELECT entry FROM volunteer WHERE person = ?1 ORDER BY 1`,
-		[]any{c.Person}, func(row *int64) []any { return []any{row} })
+		[]any{c.Person})
 	if err != nil {
 		return nil, err
 	}

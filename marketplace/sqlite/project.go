@@ -306,14 +306,8 @@ func projectSystem(ctx context.Context, t *tx, sys *marketplace.System) error {
 // projectCaps writes the versions of the cap policy. Only two things about a version can change: its amounts for
 // services and its scope, which arrive in a separate entry, and whether it is in effect.
 func projectCaps(ctx context.Context, t *tx, sys *marketplace.System) error {
-	existing := map[int64]string{}
-	if err := t.each(ctx, "SELECT entry, services FROM cap", nil, func(scan scanner) error {
-		var entry int64
-		var services string
-		err := scan(&entry, &services)
-		existing[entry] = services
-		return err
-	}); err != nil {
+	existing, err := collectMap[int64, string](ctx, t, "SELECT entry, services FROM cap", nil)
+	if err != nil {
 		return err
 	}
 	for i := range sys.Caps {

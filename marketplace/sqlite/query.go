@@ -376,3 +376,21 @@ func collect[T any](ctx context.Context, q querier, query string, args []any, co
 	})
 	return all, err
 }
+
+// collectColumn is collect for a query of one column.
+func collectColumn[T any](ctx context.Context, q querier, query string, args []any) ([]T, error) {
+	return collect(ctx, q, query, args, func(value *T) []any { return []any{value} })
+}
+
+// collectMap reads a query of 2 columns as keys and values.
+func collectMap[K comparable, V any](ctx context.Context, q querier, query string, args []any) (map[K]V, error) {
+	all := map[K]V{}
+	err := q.each(ctx, query, args, func(scan scanner) error {
+		var key K
+		var value V
+		err := scan(&key, &value)
+		all[key] = value
+		return err
+	})
+	return all, err
+}

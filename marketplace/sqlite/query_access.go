@@ -106,7 +106,7 @@ func (x helpIndex) AboutArrivals(orgs []string) (all []accessrows.Row, _ error) 
 		return !ok || !slices.ContainsFunc(rule.Orders[named.Arrival], func(o keptaway.Order) bool { return o.Keeps(x.a.me) })
 	}
 	if orgs == nil {
-		orgs, err = collect(x.ctx, x.a, "SELECT DISTINCT org FROM arrival_access", nil, func(org *string) []any { return []any{org} })
+		orgs, err = collectColumn[string](x.ctx, x.a, "SELECT DISTINCT org FROM arrival_access", nil)
 	}
 	for _, org := range orgs {
 		entries, err := entriesWhere(x.ctx, x.a.querier, "id IN (SELECT entry FROM arrival_access WHERE org = ?)", org)

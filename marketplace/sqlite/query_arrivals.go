@@ -128,15 +128,8 @@ func (a *asking) orderArgs(f marketplace.ArrivalFilter) []any {
 
 // arrivalPage returns the row numbers of a page, in order.
 func (a *asking) arrivalPage(ctx context.Context, w where, order string, orderArgs []any, limit, offset int) ([]int64, error) {
-	var found []int64
 	args := append(append(slices.Clone(w.args), orderArgs...), limit, offset)
-	err := a.each(ctx, "SELECT a.arrival FROM arrival a"+w.String()+" ORDER BY "+order+" LIMIT ? OFFSET ?", args, func(scan scanner) error {
-		var arrival int64
-		err := scan(&arrival)
-		found = append(found, arrival)
-		return err
-	})
-	return found, err
+	return collectColumn[int64](ctx, a, "SELECT a.arrival FROM arrival a"+w.String()+" ORDER BY "+order+" LIMIT ? OFFSET ?", args)
 }
 
 // arrivalsByName returns a page sorted by name, using the alias where this device cannot read the name.

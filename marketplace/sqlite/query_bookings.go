@@ -312,14 +312,7 @@ func (a *asking) bookingPage(ctx context.Context, w where, f marketplace.Booking
 		args = append(args, a.now)
 	}
 	query := "SELECT b.booking FROM booking b" + w.String() + " ORDER BY " + column + way + ", b.starts" + way + ", b.id" + way + " LIMIT ? OFFSET ?"
-	var found []int64
-	err := a.each(ctx, query, append(args, limit, offset), func(scan scanner) error {
-		var booking int64
-		err := scan(&booking)
-		found = append(found, booking)
-		return err
-	})
-	return found, err
+	return collectColumn[int64](ctx, a, query, append(args, limit, offset))
 }
 
 // bookingsByGuest returns a page in the order of the guests' names.

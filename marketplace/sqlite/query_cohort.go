@@ -259,13 +259,8 @@ func (a *asking) roomsNear(ctx context.Context, people []cohort.Person, state st
 		cell marketplace.Cell
 		km   float64
 	}
-	var all []spot
-	err = a.each(ctx, "SELECT id, lat, lon FROM room WHERE "+state, []any{a.today}, func(scan scanner) error {
-		var s spot
-		err := scan(&s.id, &s.cell.Lat, &s.cell.Lon)
-		all = append(all, s)
-		return err
-	})
+	all, err := collect(ctx, a, "SELECT id, lat, lon FROM room WHERE "+state, []any{a.today},
+		func(s *spot) []any { return []any{&s.id, &s.cell.Lat, &s.cell.Lon} })
 	seen := map[string]bool{}
 	for _, p := range people {
 		if seen[p.Work.Code] {
@@ -311,14 +306,8 @@ func (a *asking) fillLodgers(ctx context.Context, m *cohort.Market, id marketpla
 	return err
 }
 
-func (a *asking) ids(ctx context.Context, query string, args ...any) (all []marketplace.ID, err error) {
-	err = a.each(ctx, query, args, func(scan scanner) error {
-		var id marketplace.ID
-		err := scan(&id)
-		all = append(all, id)
-		return err
-	})
-	return all, err
+func (a *asking) ids(ctx context.Context, query string, args ...any) ([]marketplace.ID, error) {
+	return collectColumn[marketplace.ID](ctx, a, query, args)
 }
 
 func (a *asking) fillMarketWords(ctx context.Context, r *cohort.Room) error {

@@ -400,13 +400,9 @@ func (f *finder) full(ctx context.Context, batch []candidate) (map[int64]bool, e
 	for i, c := range batch {
 		rooms[i] = c.room
 	}
-	var homes []crowded
-	if err := f.each(ctx, findCrowded, []any{list(rooms)}, func(scan scanner) error {
-		var c crowded
-		err := scan(&c.room, &c.home, &c.limit)
-		homes = append(homes, c)
-		return err
-	}); err != nil {
+	homes, err := collect(ctx, f, findCrowded, []any{list(rooms)},
+		func(c *crowded) []any { return []any{&c.room, &c.home, &c.limit} })
+	if err != nil {
 		return nil, err
 	}
 	full := map[int64]bool{}

@@ -84,7 +84,7 @@ func (a *asking) trustsInUse(ctx context.Context) (map[string]*roster.Trust, err
 	if !a.coordinates() {
 		return trusts, nil
 	}
-	codes, err := collect(ctx, a, "SELECT DISTINCT org FROM arrival", nil, func(code *string) []any { return []any{code} })
+	codes, err := collectColumn[string](ctx, a, "SELECT DISTINCT org FROM arrival", nil)
 	if err != nil {
 		return nil, err
 	}
@@ -110,8 +110,8 @@ func (a *asking) trustsInUse(ctx context.Context) (map[string]*roster.Trust, err
 
 func (a *asking) fillRent(ctx context.Context, trusts map[string]*roster.Trust) error {
 	lastMonthEnd := a.today - marketplace.Date(a.today.Time().Day())
-	unchecked, err := collect(ctx, a, "SELECT DISTINCT guest_org FROM booking WHERE state = {booking: confirmed} AND starts <= ?",
-		[]any{lastMonthEnd}, func(code *string) []any { return []any{code} })
+	unchecked, err := collectColumn[string](ctx, a, "SELECT DISTINCT guest_org FROM booking WHERE state = {booking: confirmed} AND starts <= ?",
+		[]any{lastMonthEnd})
 	if err != nil {
 		return err
 	}

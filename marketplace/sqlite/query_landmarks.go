@@ -93,9 +93,9 @@ func (a *asking) lastNews(ctx context.Context) (map[marketplace.DeviceID]uint64,
 	if err != nil {
 		return nil, err
 	}
-	letters, err := collect(ctx, a, `SELECT e.id FROM device d CROSS JOIN entry e
+	letters, err := collectColumn[int64](ctx, a, `SELECT e.id FROM device d CROSS JOIN entry e
 		WHERE d.key = ? AND e.id > (d.id << 40 | ?) AND e.id <= (d.id << 40 | d.seq) ORDER BY e.id DESC LIMIT 16`,
-		[]any{a.self, news[a.self]}, func(row *int64) []any { return []any{row} })
+		[]any{a.self, news[a.self]})
 	for _, row := range letters {
 		fields, err := a.opened(ctx, row)
 		if err != nil {

@@ -105,14 +105,10 @@ func (a *asking) fillLettings(ctx context.Context, l *marketplace.Lettings, host
 		id   marketplace.ID
 		kind marketplace.AggregateKind
 	}
-	var records []record
-	if err := a.each(ctx, "SELECT id, ?2 FROM home WHERE "+hostedBy+" UNION ALL SELECT id, ?3 FROM room WHERE "+hostedBy+" ORDER BY 1",
-		[]any{host, marketplace.AggregateHome, marketplace.AggregateRoom}, func(scan scanner) error {
-			var r record
-			err := scan(&r.id, &r.kind)
-			records = append(records, r)
-			return err
-		}); err != nil {
+	records, err := collect(ctx, a, "SELECT id, ?2 FROM home WHERE "+hostedBy+" UNION ALL SELECT id, ?3 FROM room WHERE "+hostedBy+" ORDER BY 1",
+		[]any{host, marketplace.AggregateHome, marketplace.AggregateRoom},
+		func(r *record) []any { return []any{&r.id, &r.kind} })
+	if err != nil {
 		return err
 	}
 	for _, r := range records {

@@ -34,14 +34,7 @@ func (a *asking) readUnsettled(ctx context.Context, payers map[marketplace.ID]ma
 	for booking, at := range payers {
 		times = append(times, [2]any{booking, int64(at)})
 	}
-	found := map[marketplace.ID]marketplace.Instant{}
-	return found, a.each(ctx, unsettledStays, []any{a.now - notice.NewsDays*day, list(times)}, func(scan scanner) error {
-		var booking marketplace.ID
-		var at marketplace.Instant
-		err := scan(&booking, &at)
-		found[booking] = at
-		return err
-	})
+	return collectMap[marketplace.ID, marketplace.Instant](ctx, a, unsettledStays, []any{a.now - notice.NewsDays*day, list(times)})
 }
 
 // fillSharers gives a shared booking each guest's landing.

@@ -15,8 +15,7 @@ import (
 // means that its host could be paid twice.
 func (a *asking) newPayers(ctx context.Context) (map[marketplace.ID]marketplace.Instant, error) {
 	usual, own, oldest := marketplace.PaymentDefaultSet{}.Kind(), marketplace.PaymentSet{}.Kind(), a.now-notice.NewsDays*day
-	agreed := map[marketplace.ID]marketplace.Instant{}
-	err := a.each(ctx, `SELECT DISTINCT b.id, b.accepted_at
+	agreed, err := collectMap[marketplace.ID, marketplace.Instant](ctx, a, `SELECT DISTINCT b.id, b.accepted_at
 		FROM entry e CROSS JOIN booking b WHERE e.id IN (SELECT entry FROM statement WHERE kind IN (?1, ?2)) AND (e.clock >> 16) / 1000 > ?3
 			AND b.booking IN (SELECT booking FROM booking WHERE state IN ({booking: accepted, confirmed, arrived})
 				UNION ALL SELECT booking FROM booking WHERE news_at > 0 AND news_at > ?3 AND left_on > arrived_on)
@@ -25,13 +24,7 @@ func (a *asking) newPayers(ctx context.Context) (map[marketplace.ID]marketplace.
 		UNION SELECT b.id, b.accepted_at
 		FROM entry e CROSS JOIN booking b WHERE e.id IN (SELECT entry FROM statement WHERE kind = ?2) AND (e.clock >> 16) / 1000 > ?3
 			AND b.state IN ({booking: completed, ended_early, moved}) AND instr(e.body, b.id) AND b.left_on > b.arrived_on
-			AND b.asked_at / 86400 < (e.clock >> 16) / 1000 / 86400`, []any{usual, own, oldest}, func(scan scanner) error {
-		var booking marketplace.ID
-		var at marketplace.Instant
-		err := scan(&booking, &at)
-		agreed[booking] = at
-		return err
-	})
+			AND b.asked_at / 86400 < (e.clock >> 16) / 1000 / 86400`, []any{usual, own, oldest})
 	if err != nil {
 		return nil, err
 	}

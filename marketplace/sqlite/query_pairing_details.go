@@ -118,8 +118,8 @@ func (a *asking) fillLastingWishes(ctx context.Context, rows []marketplace.Pairi
 
 // pairingDetails hides a wish to move from the guest's host, who may have been given the key since.
 func (a *asking) pairingDetails(ctx context.Context, pairing, arrival marketplace.ID) (d marketplace.PairingDetails, err error) {
-	rows, err := collect(ctx, a, "SELECT j.value FROM pairing p, json_each(p.details) j WHERE p.id = ? ORDER BY j.key",
-		[]any{pairing}, func(row *int64) []any { return []any{row} })
+	rows, err := collectColumn[int64](ctx, a, "SELECT j.value FROM pairing p, json_each(p.details) j WHERE p.id = ? ORDER BY j.key",
+		[]any{pairing})
 	refs := make([]marketplace.Ref, len(rows))
 	for i := 0; i < len(rows) && err == nil; i++ {
 		refs[i], err = refOfRow(ctx, a.querier, rows[i])

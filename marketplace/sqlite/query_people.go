@@ -237,16 +237,10 @@ func (s *Store) KeptRooms(ctx context.Context, device marketplace.DeviceID) ([]m
 
 // mayKeep returns a superset of the rooms and offers that a device keeps: those that it wrote to and those that name
 // it. A new keeper may not have written anything yet.
-func mayKeep(ctx context.Context, q querier, device marketplace.DeviceID, number int64) (all []marketplace.ID, err error) {
-	err = q.each(ctx, `SELECT subject FROM aggregate WHERE kind IN (?, ?) AND id IN
+func mayKeep(ctx context.Context, q querier, device marketplace.DeviceID, number int64) ([]marketplace.ID, error) {
+	return collectColumn[marketplace.ID](ctx, q, `SELECT subject FROM aggregate WHERE kind IN (?, ?) AND id IN
 		(SELECT aggregate FROM entry WHERE id BETWEEN ? AND ? UNION ALL SELECT aggregate FROM entry WHERE instr(body, ?)) ORDER BY id`,
-		[]any{marketplace.AggregateRoom, marketplace.AggregateOffer, rowID(number, 0), rowID(number, maxSeq), device}, func(scan scanner) error {
-			var id marketplace.ID
-			err := scan(&id)
-			all = append(all, id)
-			return err
-		})
-	return all, err
+		[]any{marketplace.AggregateRoom, marketplace.AggregateOffer, rowID(number, 0), rowID(number, maxSeq), device})
 }
 
 // Invitations returns every invitation that a device can use or has used, the latest first.

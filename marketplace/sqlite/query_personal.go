@@ -101,7 +101,7 @@ func (a *asking) reopen(ctx context.Context, refs []marketplace.Ref) error {
 		}
 	}
 	const absent = `SELECT j.key FROM json_each(?) j WHERE NOT EXISTS (SELECT 1 FROM part WHERE entry = j.value AND state = {part: present})`
-	unsure, err := collect(ctx, a, absent, []any{list(rows)}, func(i *int) []any { return []any{i} })
+	unsure, err := collectColumn[int](ctx, a, absent, []any{list(rows)})
 	if err != nil {
 		return err
 	}

@@ -52,7 +52,7 @@ func (a *asking) anyStopped(ctx context.Context, query string, args ...any) (boo
 	if len(stopped) == 0 {
 		return false, err
 	}
-	rows, err := collect(ctx, a, query, args, func(row *int64) []any { return []any{row} })
+	rows, err := collectColumn[int64](ctx, a, query, args)
 	return slices.ContainsFunc(rows, func(row int64) bool { return stopped[row] }), err
 }
 

@@ -40,21 +40,14 @@ func (a *asking) readGiveaways(ctx context.Context, rows *taskrows.Rows) error {
 }
 
 // editableListings puts the user's own rooms first, then other homes. The oldest come first, so that a new room ends no task.
-func (a *asking) editableListings(ctx context.Context) (all []listingWords, _ error) {
+func (a *asking) editableListings(ctx context.Context) ([]listingWords, error) {
 	const query = `SELECT r.id, r.home, r.supply = ?3, group_concat(t.value, char(10)), r.sealed
 		FROM room r CROSS JOIN text t ON t.entry = r.text_entry
 		WHERE r.room IN (SELECT room FROM room WHERE host = ?1
 			UNION ALL SELECT room FROM room WHERE host_org IN (SELECT value FROM json_each(?2)) AND host IS NULL)
 		AND r.state <> {room: retired} GROUP BY r.room ORDER BY r.host IS NULL, r.supply <> ?3, r.room`
-	err := a.each(ctx, query, []any{a.me.Person, list(a.affairs(ctx).Orgs), marketplace.SupplyHome}, func(scan scanner) error {
-		var l listingWords
-		if err := scan(&l.room, &l.home, &l.isHome, &l.text, &l.sealed); err != nil {
-			return err
-		}
-		all = append(all, l)
-		return nil
-	})
-	return all, err
+	return collect(ctx, a, query, []any{a.me.Person, list(a.affairs(ctx).Orgs), marketplace.SupplyHome},
+		func(l *listingWords) []any { return []any{&l.room, &l.home, &l.isHome, &l.text, &l.sealed} })
 }
 
 func (a *asking) knownOfHome(ctx context.Context, l listingWords) (giveaway.Known, error) {

@@ -202,14 +202,8 @@ func (a *asking) invitationOf(ctx context.Context, id marketplace.DeviceID) (sto
 }
 
 // devices runs a query that selects device keys.
-func (a *asking) devices(ctx context.Context, query string, args ...any) (all []marketplace.DeviceID, err error) {
-	err = a.each(ctx, query, args, func(scan scanner) error {
-		var id marketplace.DeviceID
-		err := scan(&id)
-		all = append(all, id)
-		return err
-	})
-	return all, err
+func (a *asking) devices(ctx context.Context, query string, args ...any) ([]marketplace.DeviceID, error) {
+	return collectColumn[marketplace.DeviceID](ctx, a, query, args)
 }
 
 // readSetup reads how far a new system or member has got.

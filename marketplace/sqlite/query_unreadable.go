@@ -139,8 +139,7 @@ func (a *asking) fillUnreadable(ctx context.Context, d *marketplace.BookingDetai
 }
 
 func (a *asking) countUnreadable(ctx context.Context, booking, host marketplace.ID) (map[unreadable.Cause]int, error) {
-	letters, err := collect(ctx, a, "SELECT letter_entry FROM message WHERE booking = ?", []any{booking},
-		func(row *int64) []any { return []any{row} })
+	letters, err := collectColumn[int64](ctx, a, "SELECT letter_entry FROM message WHERE booking = ?", []any{booking})
 	count := map[unreadable.Cause]int{}
 	for _, row := range letters {
 		ref, err := refOfRow(ctx, a.querier, row)

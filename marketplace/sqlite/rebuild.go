@@ -137,15 +137,7 @@ func foldEach(ctx context.Context, sys *marketplace.System, keys map[int64]marke
 }
 
 func deviceKeys(ctx context.Context, q querier) (map[int64]marketplace.DeviceID, error) {
-	keys := map[int64]marketplace.DeviceID{}
-	err := q.each(ctx, `SELECT id, key FROM device`, nil, func(scan scanner) error {
-		var number int64
-		var id marketplace.DeviceID
-		err := scan(&number, &id)
-		keys[number] = id
-		return err
-	})
-	return keys, err
+	return collectMap[int64, marketplace.DeviceID](ctx, q, `SELECT id, key FROM device`, nil)
 }
 
 // readAggregates sends the log's entries, grouped by aggregate. It skips system aggregates, except those without a birth entry,

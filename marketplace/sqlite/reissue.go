@@ -174,14 +174,8 @@ func (w *logWriter) succeed(ctx context.Context, was marketplace.DeviceID, p *pr
 // reissuePending reissues the entries that this machine wrote under former keys and that a fork has since removed. Entries
 // whose key cannot be opened now stay for later.
 func (w *logWriter) reissuePending(ctx context.Context) error {
-	waiting := map[marketplace.DeviceID]int64{}
-	err := w.t.each(ctx, `SELECT DISTINCT device.key, tail.device FROM tail CROSS JOIN device ON device.id = tail.device`, nil, func(scan scanner) error {
-		var id marketplace.DeviceID
-		var number int64
-		err := scan(&id, &number)
-		waiting[id] = number
-		return err
-	})
+	waiting, err := collectMap[marketplace.DeviceID, int64](ctx, w.t,
+		`SELECT DISTINCT device.key, tail.device FROM tail CROSS JOIN device ON device.id = tail.device`, nil)
 	if err != nil || len(waiting) == 0 {
 		return err
 	}

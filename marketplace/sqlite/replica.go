@@ -17,13 +17,10 @@ type Held = oplog.Held
 // Heads says how far each device's log is held, ordered by device.
 func (s *Store) Heads(ctx context.Context) ([]Held, error) {
 	var all []Held
-	err := s.readers.look(ctx, func(q querier) error {
-		return q.each(ctx, `SELECT key, seq, hash FROM device WHERE seq > 0 ORDER BY key`, nil, func(scan scanner) error {
-			var h Held
-			err := scan(&h.Device, &h.Seq, &h.Hash)
-			all = append(all, h)
-			return err
-		})
+	err := s.readers.look(ctx, func(q querier) (err error) {
+		all, err = collect(ctx, q, `SELECT key, seq, hash FROM device WHERE seq > 0 ORDER BY key`, nil,
+			func(h *Held) []any { return []any{&h.Device, &h.Seq, &h.Hash} })
+		return err
 	})
 	return all, err
 }
@@ -221,14 +218,10 @@ func (s *Store) Recipients(ctx context.Context) ([]identity.Recipient, error) {
 // HeldBlobs returns up to limit ids of stored photos that rooms show, in order, starting after the given id.
 func (s *Store) HeldBlobs(ctx context.Context, after marketplace.BlobID, limit int) ([]marketplace.BlobID, error) {
 	var all []marketplace.BlobID
-	err := s.readers.look(ctx, func(q querier) error {
-		return q.each(ctx, `SELECT id FROM blob WHERE id > ? AND id IN (SELECT blob FROM photo) ORDER BY id LIMIT ?`, []any{after, limit},
-			func(scan scanner) error {
-				var id marketplace.BlobID
-				err := scan(&id)
-				all = append(all, id)
-				return err
-			})
+	err := s.readers.look(ctx, func(q querier) (err error) {
+		all, err = collectColumn[marketplace.BlobID](ctx, q,
+			`SELECT id FROM blob WHERE id > ? AND id IN (SELECT blob FROM photo) ORDER BY id LIMIT ?`, []any{after, limit})
+		return err
 	})
 	return all, err
 }

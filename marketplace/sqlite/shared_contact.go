@@ -251,8 +251,8 @@ func (d *shareDuties) computersOf(person marketplace.ID) []marketplace.DeviceID 
 func (a *asking) sharedContact(ctx context.Context, about, of marketplace.ID, source marketplace.Ref) (
 	fields map[marketplace.Field]string, waiting bool, _ error,
 ) {
-	entries, err := collect(ctx, a, "SELECT entry FROM shared_contact WHERE about = ? AND person = ? AND source = ? ORDER BY computers DESC, entry",
-		[]any{about, of, marketplace.SubjectOf(source)}, func(row *int64) []any { return []any{row} })
+	entries, err := collectColumn[int64](ctx, a, "SELECT entry FROM shared_contact WHERE about = ? AND person = ? AND source = ? ORDER BY computers DESC, entry",
+		[]any{about, of, marketplace.SubjectOf(source)})
 	for i := 0; i < len(entries) && err == nil && len(fields) == 0; i++ {
 		fields, err = a.opened(ctx, entries[i])
 	}

@@ -184,13 +184,8 @@ func (w *watch) poll(ctx context.Context, c *db.Conn) {
 const manyChanges = 500
 
 func changedSince(ctx context.Context, q querier, revision int64) (marketplace.Change, error) {
-	var changed []changedAggregate
-	err := q.each(ctx, `SELECT kind, subject FROM aggregate WHERE revision > ? LIMIT ?`, []any{revision, manyChanges + 1}, func(scan scanner) error {
-		var c changedAggregate
-		err := scan(&c.kind, &c.subject)
-		changed = append(changed, c)
-		return err
-	})
+	changed, err := collect(ctx, q, `SELECT kind, subject FROM aggregate WHERE revision > ? LIMIT ?`, []any{revision, manyChanges + 1},
+		func(c *changedAggregate) []any { return []any{&c.kind, &c.subject} })
 	return changeOf(changed), err
 }
 

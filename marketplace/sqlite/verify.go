@@ -203,14 +203,7 @@ func (v *verification) sameText(ctx context.Context, row int64, private []byte) 
 	if p.UnmarshalBinary(private) == nil && p.Text != nil {
 		want = p.Text
 	}
-	have := map[uint]string{}
-	err := v.q.each(ctx, `SELECT field, value FROM text WHERE entry = ?`, []any{row}, func(scan scanner) error {
-		var field uint
-		var value string
-		err := scan(&field, &value)
-		have[field] = value
-		return err
-	})
+	have, err := collectMap[uint, string](ctx, v.q, `SELECT field, value FROM text WHERE entry = ?`, []any{row})
 	return maps.Equal(want, have), err
 }
 
@@ -395,13 +388,5 @@ func (v *verification) proven(ctx context.Context, l deviceLog, system oplog.Has
 }
 
 func (v *verification) heads(ctx context.Context, device int64) (map[uint64]oplog.Signature, error) {
-	heads := map[uint64]oplog.Signature{}
-	err := v.q.each(ctx, `SELECT seq, signature FROM head WHERE device = ?`, []any{device}, func(scan scanner) error {
-		var seq uint64
-		var signature oplog.Signature
-		err := scan(&seq, &signature)
-		heads[seq] = signature
-		return err
-	})
-	return heads, err
+	return collectMap[uint64, oplog.Signature](ctx, v.q, `SELECT seq, signature FROM head WHERE device = ?`, []any{device})
 }

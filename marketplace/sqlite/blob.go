@@ -83,13 +83,10 @@ func (t *tx) notifyPhoto(ctx context.Context, id marketplace.BlobID) error {
 // MissingBlobs returns up to limit photos that rooms show but that are not stored. The choice is random, so that photos
 // which no peer has do not block the rest.
 func (s *Store) MissingBlobs(ctx context.Context, limit int) ([]marketplace.BlobID, error) {
-	var all []marketplace.BlobID
-	err := s.readers.look(ctx, func(q querier) (err error) {
-		all, err = collectColumn[marketplace.BlobID](ctx, q,
+	return get(ctx, s.readers.look, func(q querier) ([]marketplace.BlobID, error) {
+		return collectColumn[marketplace.BlobID](ctx, q,
 			`SELECT DISTINCT blob FROM photo WHERE NOT EXISTS (SELECT 1 FROM blob WHERE id = photo.blob) ORDER BY random() LIMIT ?`, []any{limit})
-		return err
 	})
-	return all, err
 }
 
 // OwnPhoto is a photo that was added here.
@@ -130,19 +127,17 @@ func (s *Store) NoteNodeHolders(ctx context.Context, photos []OwnPhoto) error {
 }
 
 // PhotosNotAt returns the id and size of each stored photo that a room shows and none of the nodes has confirmed.
-func (s *Store) PhotosNotAt(ctx context.Context, nodes []oplog.DeviceID) (all []OwnPhoto, err error) {
+func (s *Store) PhotosNotAt(ctx context.Context, nodes []oplog.DeviceID) ([]OwnPhoto, error) {
 	var keys []byte
 	for _, node := range nodes {
 		keys = append(keys, node[:]...)
 	}
-	err = s.readers.look(ctx, func(q querier) error {
-		all, err = collect(ctx, q, `SELECT b.id, length(b.bytes) FROM blob b
+	return get(ctx, s.readers.look, func(q querier) ([]OwnPhoto, error) {
+		return collect(ctx, q, `SELECT b.id, length(b.bytes) FROM blob b
 			WHERE NOT EXISTS (SELECT 1 FROM node_photo n WHERE n.blob = b.id AND instr(?, n.holder))
 			AND EXISTS (SELECT 1 FROM photo WHERE photo.blob = b.id) ORDER BY b.id`,
 			[]any{keys}, func(p *OwnPhoto) []any { return []any{&p.ID, &p.Size} })
-		return err
 	})
-	return all, err
 }
 
 func (s *Store) noteHolders(ctx context.Context, statement string, photos []OwnPhoto) error {

@@ -304,12 +304,10 @@ func (w *logWriter) heldStatements(ctx context.Context) ([]sealedDraft, error) {
 
 // WrittenBefore returns how many entries of a device had been received by a given time. If the device was lost or
 // stolen then, that is its last good entry.
-func (s *Store) WrittenBefore(ctx context.Context, device marketplace.DeviceID, at marketplace.Instant) (last uint64, err error) {
-	err = s.ask(ctx, func(a *asking) error {
-		last, err = heldBy(ctx, a.querier, device, at)
-		return err
+func (s *Store) WrittenBefore(ctx context.Context, device marketplace.DeviceID, at marketplace.Instant) (uint64, error) {
+	return get(ctx, s.ask, func(a *asking) (uint64, error) {
+		return heldBy(ctx, a.querier, device, at)
 	})
-	return last, err
 }
 
 // clockBefore returns the clock that a new entry must follow, besides that of its log: the latest of its subject or,

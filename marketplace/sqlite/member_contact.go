@@ -93,12 +93,10 @@ func (a *asking) hostsPhone(ctx context.Context, r *marketplace.Room, sent map[m
 }
 
 // Contact returns how to reach a member, as far as this computer may read it.
-func (s *Store) Contact(ctx context.Context, person marketplace.ID) (d marketplace.ContactDetails, err error) {
-	err = s.ask(ctx, func(a *asking) error {
-		d, err = a.contactOf(ctx, person)
-		return err
+func (s *Store) Contact(ctx context.Context, person marketplace.ID) (marketplace.ContactDetails, error) {
+	return get(ctx, s.ask, func(a *asking) (marketplace.ContactDetails, error) {
+		return a.contactOf(ctx, person)
 	})
-	return d, err
 }
 
 // Contacts returns the details of every member who has any.

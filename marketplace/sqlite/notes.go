@@ -57,12 +57,10 @@ func (s *Store) NoteClock(ctx context.Context, off marketplace.ClockOff) error {
 }
 
 // ClockOff returns what NoteClock recorded, unless the clock has been set back since.
-func (s *Store) ClockOff(ctx context.Context) (off marketplace.ClockOff, err error) {
-	err = s.askEvenIfRemoved(ctx, func(a *asking) error {
-		off, err = a.clockOff(ctx)
-		return err
+func (s *Store) ClockOff(ctx context.Context) (marketplace.ClockOff, error) {
+	return get(ctx, s.askEvenIfRemoved, func(a *asking) (marketplace.ClockOff, error) {
+		return a.clockOff(ctx)
 	})
-	return off, err
 }
 
 func (a *asking) clockOff(ctx context.Context) (marketplace.ClockOff, error) {

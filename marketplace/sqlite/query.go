@@ -130,6 +130,15 @@ func (s *Store) askEvenIfRemoved(ctx context.Context, f func(a *asking) error) e
 	})
 }
 
+// get returns what read finds in a snapshot. open is ask, askEvenIfRemoved or look.
+func get[Q, T any](ctx context.Context, open func(context.Context, func(Q) error) error, read func(Q) (T, error)) (value T, err error) {
+	err = open(ctx, func(q Q) (err error) {
+		value, err = read(q)
+		return err
+	})
+	return value, err
+}
+
 // person returns a member's display name, or "" if it is not stored.
 func (a *asking) person(ctx context.Context, id marketplace.ID) (string, error) {
 	if name, ok := a.people[id]; ok || id.IsZero() {

@@ -35,12 +35,9 @@ func (s *Store) Arrivals(ctx context.Context, f marketplace.ArrivalFilter) ([]ma
 
 // CountArrivals implements marketplace.Queries.
 func (s *Store) CountArrivals(ctx context.Context, f marketplace.ArrivalFilter) (int, error) {
-	n := 0
-	err := s.ask(ctx, func(a *asking) (err error) {
-		n, err = a.countArrivals(ctx, f)
-		return err
+	return get(ctx, s.ask, func(a *asking) (int, error) {
+		return a.countArrivals(ctx, f)
 	})
-	return n, err
 }
 
 func (a *asking) countArrivals(ctx context.Context, f marketplace.ArrivalFilter) (n int, _ error) {

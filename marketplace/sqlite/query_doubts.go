@@ -14,12 +14,10 @@ import (
 )
 
 // KnownStays implements [probable.Source].
-func (s *Store) KnownStays(ctx context.Context, bookings []marketplace.ID) (stays map[marketplace.ID]*probable.Stay, _ error) {
-	err := s.ask(ctx, func(a *asking) (err error) {
-		stays, err = a.knownStays(ctx, bookings)
-		return err
+func (s *Store) KnownStays(ctx context.Context, bookings []marketplace.ID) (map[marketplace.ID]*probable.Stay, error) {
+	return get(ctx, s.ask, func(a *asking) (map[marketplace.ID]*probable.Stay, error) {
+		return a.knownStays(ctx, bookings)
 	})
-	return stays, err
 }
 
 func (a *asking) knownStays(ctx context.Context, bookings []marketplace.ID) (map[marketplace.ID]*probable.Stay, error) {

@@ -42,12 +42,9 @@ type candidate struct {
 // not live, not reconfirmed, stopped or over the current cap, and those whose home is at its lodger limit. For
 // someone who may not see calendars, it does not check which rooms are free.
 func (s *Store) FindRooms(ctx context.Context, search marketplace.RoomSearch) ([]marketplace.RoomHit, error) {
-	var hits []marketplace.RoomHit
-	err := s.ask(ctx, func(a *asking) (err error) {
-		hits, err = a.findRooms(ctx, search)
-		return err
+	return get(ctx, s.ask, func(a *asking) ([]marketplace.RoomHit, error) {
+		return a.findRooms(ctx, search)
 	})
-	return hits, err
 }
 
 func (a *asking) findRooms(ctx context.Context, search marketplace.RoomSearch) ([]marketplace.RoomHit, error) {

@@ -9,15 +9,13 @@ import (
 )
 
 // Journey returns an arrival's steps, team, answers and next home.
-func (s *Store) Journey(ctx context.Context, id marketplace.ID) (j marketplace.Journey, err error) {
-	err = s.ask(ctx, func(a *asking) error {
+func (s *Store) Journey(ctx context.Context, id marketplace.ID) (marketplace.Journey, error) {
+	return get(ctx, s.ask, func(a *asking) (marketplace.Journey, error) {
 		if err := a.requireArrival(ctx, id); err != nil {
-			return err
+			return marketplace.Journey{}, err
 		}
-		j, err = a.journey(ctx, id, true)
-		return err
+		return a.journey(ctx, id, true)
 	})
-	return j, err
 }
 
 // template returns the steps for those who land with an organisation on a day.

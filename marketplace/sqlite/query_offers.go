@@ -211,13 +211,9 @@ const pairingStateAt = "iif(p.state = {pairing: asked} AND p.deadline < ?, {pair
 
 // Pairings implements marketplace.Queries: the latest question first.
 func (s *Store) Pairings(ctx context.Context, f marketplace.PairingFilter) ([]marketplace.PairingRow, error) {
-	var rows []marketplace.PairingRow
-	err := s.ask(ctx, func(a *asking) error {
-		var err error
-		rows, err = a.pairings(ctx, f)
-		return err
+	return get(ctx, s.ask, func(a *asking) ([]marketplace.PairingRow, error) {
+		return a.pairings(ctx, f)
 	})
-	return rows, err
 }
 
 func (a *asking) wherePairings(ctx context.Context, f marketplace.PairingFilter) where {

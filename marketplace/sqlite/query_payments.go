@@ -11,12 +11,10 @@ import (
 )
 
 // PaymentFacts returns what an organisation has stated about who pays.
-func (s *Store) PaymentFacts(ctx context.Context, org string) (f marketplace.PaymentFacts, err error) {
-	err = s.ask(ctx, func(a *asking) error {
-		f, err = a.paymentFacts(ctx, org)
-		return err
+func (s *Store) PaymentFacts(ctx context.Context, org string) (marketplace.PaymentFacts, error) {
+	return get(ctx, s.ask, func(a *asking) (marketplace.PaymentFacts, error) {
+		return a.paymentFacts(ctx, org)
 	})
-	return f, err
 }
 
 // paymentStatements returns everything that decides who pays, for every organisation.
@@ -45,12 +43,10 @@ func (a *asking) paymentFacts(ctx context.Context, org string) (f marketplace.Pa
 }
 
 // PaymentBooks returns an organisation's stays and exported lists. Only its leads and coordinators may ask.
-func (s *Store) PaymentBooks(ctx context.Context, org string) (books *payment.Books, err error) {
-	err = s.ask(ctx, func(a *asking) error {
-		books, err = trialView{ctx, a}.PaymentBooks(org)
-		return err
+func (s *Store) PaymentBooks(ctx context.Context, org string) (*payment.Books, error) {
+	return get(ctx, s.ask, func(a *asking) (*payment.Books, error) {
+		return trialView{ctx, a}.PaymentBooks(org)
 	})
-	return books, err
 }
 
 // PaymentBooks is [Store.PaymentBooks] for a caution.

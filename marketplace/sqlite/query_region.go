@@ -25,12 +25,10 @@ type localView struct {
 
 // Reference returns the reference data with this system's employers, workplaces and corrections. It returns the same
 // pointer until one of them changes.
-func (s *Store) Reference(ctx context.Context) (ref *assets.Reference, err error) {
-	err = s.askEvenIfRemoved(ctx, func(a *asking) error {
-		ref, err = a.localReference(ctx)
-		return err
+func (s *Store) Reference(ctx context.Context) (*assets.Reference, error) {
+	return get(ctx, s.askEvenIfRemoved, func(a *asking) (*assets.Reference, error) {
+		return a.localReference(ctx)
 	})
-	return ref, err
 }
 
 func (a *asking) localReference(ctx context.Context) (*assets.Reference, error) {

@@ -24,17 +24,14 @@ const roomFrom = ` FROM room r LEFT JOIN text t ON t.entry = r.text_entry AND t.
 
 // Rooms implements marketplace.Queries: by outcode, then by rent.
 func (s *Store) Rooms(ctx context.Context, f marketplace.RoomFilter) ([]marketplace.RoomRow, error) {
-	var rows []marketplace.RoomRow
-	err := s.ask(ctx, func(a *asking) error {
+	return get(ctx, s.ask, func(a *asking) ([]marketplace.RoomRow, error) {
 		w, err := a.whereRooms(ctx, f)
 		if err != nil {
-			return err
+			return nil, err
 		}
 		limit, offset := page(f.Limit, f.Offset)
-		rows, err = a.rooms(ctx, w, limit, offset)
-		return err
+		return a.rooms(ctx, w, limit, offset)
 	})
-	return rows, err
 }
 
 // CountRooms implements marketplace.Queries.

@@ -11,12 +11,10 @@ import (
 )
 
 // SilentTrusts returns the trusts whose figures may be out of date here, with the day of the last news from their leads.
-func (s *Store) SilentTrusts(ctx context.Context) (silent map[string]marketplace.Date, err error) {
-	err = s.ask(ctx, func(a *asking) error {
-		silent, err = a.silentTrusts(ctx)
-		return err
+func (s *Store) SilentTrusts(ctx context.Context) (map[string]marketplace.Date, error) {
+	return get(ctx, s.ask, func(a *asking) (map[string]marketplace.Date, error) {
+		return a.silentTrusts(ctx)
 	})
-	return silent, err
 }
 
 func (a *asking) silentTrusts(ctx context.Context) (map[string]marketplace.Date, error) {

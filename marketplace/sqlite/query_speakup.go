@@ -12,12 +12,10 @@ import (
 )
 
 // Guardians returns the present and former Freedom to Speak Up guardians by organisation, deputies last.
-func (s *Store) Guardians(ctx context.Context) (all []marketplace.Guardian, err error) {
-	err = s.ask(ctx, func(a *asking) error {
-		all, err = a.guardianDetails(ctx)
-		return err
+func (s *Store) Guardians(ctx context.Context) ([]marketplace.Guardian, error) {
+	return get(ctx, s.ask, func(a *asking) ([]marketplace.Guardian, error) {
+		return a.guardianDetails(ctx)
 	})
-	return all, err
 }
 
 func (a *asking) guardianDetails(ctx context.Context) ([]marketplace.Guardian, error) {

@@ -12,15 +12,13 @@ import (
 const amongArrivals = "a.id IN (SELECT unhex(value) FROM json_each(?))"
 
 // Starters returns the leads of some arrivals. For those in the user's care, it adds the manager and first working day.
-func (s *Store) Starters(ctx context.Context, arrivals []marketplace.ID) (all map[marketplace.ID]marketplace.Starter, err error) {
-	err = s.ask(ctx, func(a *asking) error {
+func (s *Store) Starters(ctx context.Context, arrivals []marketplace.ID) (map[marketplace.ID]marketplace.Starter, error) {
+	return get(ctx, s.ask, func(a *asking) (map[marketplace.ID]marketplace.Starter, error) {
 		var w where
 		a.onlyOwnArrivals(&w)
 		w.and(amongArrivals, list(arrivals))
-		all, err = a.starters(ctx, w)
-		return err
+		return a.starters(ctx, w)
 	})
-	return all, err
 }
 
 // ArrivalLeads returns the name of everyone who is the lead of an arrival, even if they have left. An empty org means all.

@@ -124,12 +124,10 @@ func (w *logWriter) noteFailedDuty(ctx context.Context, why string) error {
 }
 
 // FailedDuty says why automatic work failed in the last day. It is empty if none did.
-func (s *Store) FailedDuty(ctx context.Context) (why string, err error) {
-	err = s.askEvenIfRemoved(ctx, func(a *asking) error {
-		why, err = a.failedDuty(ctx)
-		return err
+func (s *Store) FailedDuty(ctx context.Context) (string, error) {
+	return get(ctx, s.askEvenIfRemoved, func(a *asking) (string, error) {
+		return a.failedDuty(ctx)
 	})
-	return why, err
 }
 
 func (a *asking) failedDuty(ctx context.Context) (string, error) {

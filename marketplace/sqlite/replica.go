@@ -16,13 +16,10 @@ type Held = oplog.Held
 
 // Heads says how far each device's log is held, ordered by device.
 func (s *Store) Heads(ctx context.Context) ([]Held, error) {
-	var all []Held
-	err := s.readers.look(ctx, func(q querier) (err error) {
-		all, err = collect(ctx, q, `SELECT key, seq, hash FROM device WHERE seq > 0 ORDER BY key`, nil,
+	return get(ctx, s.readers.look, func(q querier) ([]Held, error) {
+		return collect(ctx, q, `SELECT key, seq, hash FROM device WHERE seq > 0 ORDER BY key`, nil,
 			func(h *Held) []any { return []any{&h.Device, &h.Seq, &h.Hash} })
-		return err
 	})
-	return all, err
 }
 
 // Moved is a log that grew or was truncated. Forked means that a proven fork ends it at Cut.
@@ -217,13 +214,10 @@ func (s *Store) Recipients(ctx context.Context) ([]identity.Recipient, error) {
 
 // HeldBlobs returns up to limit ids of stored photos that rooms show, in order, starting after the given id.
 func (s *Store) HeldBlobs(ctx context.Context, after marketplace.BlobID, limit int) ([]marketplace.BlobID, error) {
-	var all []marketplace.BlobID
-	err := s.readers.look(ctx, func(q querier) (err error) {
-		all, err = collectColumn[marketplace.BlobID](ctx, q,
+	return get(ctx, s.readers.look, func(q querier) ([]marketplace.BlobID, error) {
+		return collectColumn[marketplace.BlobID](ctx, q,
 			`SELECT id FROM blob WHERE id > ? AND id IN (SELECT blob FROM photo) ORDER BY id LIMIT ?`, []any{after, limit})
-		return err
 	})
-	return all, err
 }
 
 // HashAt returns an entry's hash, or zero if it is not stored.

@@ -36,12 +36,10 @@ func (s *Store) keepRejoined(ctx context.Context, sys *marketplace.System, was m
 	return s.foldedSystem(ctx)
 }
 
-func (s *Store) foldedSystem(ctx context.Context) (sys *marketplace.System, err error) {
-	err = s.readers.look(ctx, func(q querier) error {
-		sys, err = s.systemAt(ctx, q)
-		return err
+func (s *Store) foldedSystem(ctx context.Context) (*marketplace.System, error) {
+	return get(ctx, s.readers.look, func(q querier) (*marketplace.System, error) {
+		return s.systemAt(ctx, q)
 	})
-	return sys, err
 }
 
 // joinedSince reports whether a device now belongs to the owner of was, and neither it nor a predecessor was known before.

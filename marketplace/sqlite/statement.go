@@ -53,12 +53,10 @@ func (v *view) Statements(kind string) ([]marketplace.Statement, error) {
 }
 
 // Words returns the paragraphs of an organisation and of the whole system.
-func (s *Store) Words(ctx context.Context, org string) (words marketplace.Words, err error) {
-	err = s.ask(ctx, func(a *asking) error {
-		words, err = a.paragraphs(ctx, org)
-		return err
+func (s *Store) Words(ctx context.Context, org string) (marketplace.Words, error) {
+	return get(ctx, s.ask, func(a *asking) (marketplace.Words, error) {
+		return a.paragraphs(ctx, org)
 	})
-	return words, err
 }
 
 func (a *asking) paragraphs(ctx context.Context, org string) (marketplace.Words, error) {

@@ -70,11 +70,7 @@ func (c *arrangedCmd) Run(e *env) error {
 	if c.Address != "" && (gap != marketplace.GapBed || c.Undo) {
 		return usageError{errors.New("use --address only when you record a bed")}
 	}
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		id, err := e.arrival(s, c.Arrival)
-		if err != nil {
-			return err
-		}
+	return e.withID(e.arrival, c.Arrival, func(s *sqlite.Store, id marketplace.ID) error {
 		var command marketplace.Command = marketplace.Arrange{Arrival: id, Gap: gap, Nights: marketplace.Range{From: c.From, To: c.To}, Address: c.Address}
 		if c.Undo {
 			said, err := c.chosen(e, s, id)

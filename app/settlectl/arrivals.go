@@ -205,11 +205,7 @@ func (c *arrivalCmd) Run(e *env) error {
 			return err
 		}
 	}
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		id, err := e.arrival(s, c.Arrival)
-		if err != nil {
-			return err
-		}
+	return e.withID(e.arrival, c.Arrival, func(s *sqlite.Store, id marketplace.ID) (err error) {
 		if c.SameAs != "" {
 			if id, err = e.join(s, id, c.SameAs); err != nil {
 				return err

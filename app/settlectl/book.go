@@ -50,11 +50,7 @@ type bookingArg struct {
 
 // act runs a command on the booking and prints its state.
 func (b *bookingArg) act(e *env, command func(s *sqlite.Store, id marketplace.ID) (marketplace.Command, error)) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		id, err := e.booking(s, b.Booking)
-		if err != nil {
-			return err
-		}
+	return e.withID(e.booking, b.Booking, func(s *sqlite.Store, id marketplace.ID) error {
 		c, err := command(s, id)
 		if err != nil {
 			return err
@@ -136,12 +132,8 @@ func (c *bookRequestCmd) Run(e *env) error {
 			return err
 		}
 		request := marketplace.RequestBooking{Room: room, Dates: marketplace.Range{From: c.Arrive, To: c.Leave}, Note: c.Note, PastWeek: c.Rent}
-		for _, typed := range c.Arrival {
-			id, err := e.arrival(s, typed)
-			if err != nil {
-				return err
-			}
-			request.Arrivals = append(request.Arrivals, id)
+		if request.Arrivals, err = resolveEach(s, c.Arrival, e.arrival); err != nil {
+			return err
 		}
 		if c.Instead != "" {
 			if request.Instead, err = e.booking(s, c.Instead); err != nil {
@@ -282,11 +274,7 @@ type bookConfirmCmd struct{ bookingArg }
 
 // Run confirms it.
 func (c *bookConfirmCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		id, err := e.booking(s, c.Booking)
-		if err != nil {
-			return err
-		}
+	return e.withID(e.booking, c.Booking, func(s *sqlite.Store, id marketplace.ID) error {
 		before, err := s.BookingDetail(e.ctx, id)
 		if err != nil {
 			return err

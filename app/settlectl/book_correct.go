@@ -26,11 +26,7 @@ type bookCorrectCmd struct {
 
 // Run shows the totals before and after, and saves the correction.
 func (c *bookCorrectCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		id, err := e.booking(s, c.Booking)
-		if err != nil {
-			return err
-		}
+	return e.withID(e.booking, c.Booking, func(s *sqlite.Store, id marketplace.ID) error {
 		d, err := s.BookingDetail(e.ctx, id)
 		if err != nil {
 			return err

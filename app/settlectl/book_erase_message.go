@@ -22,11 +22,7 @@ func messageID(l marketplace.Letter) marketplace.ID { return marketplace.Subject
 
 // Run erases the message, if one is given, and lists those that are left.
 func (c *bookEraseMessageCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		booking, err := e.booking(s, c.Booking)
-		if err != nil {
-			return err
-		}
+	return e.withID(e.booking, c.Booking, func(s *sqlite.Store, booking marketplace.ID) error {
 		letters, err := s.Thread(e.ctx, booking)
 		if err == nil && c.Message != "" {
 			letters, err = c.erase(e, s, letters)

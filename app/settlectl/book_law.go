@@ -44,11 +44,7 @@ func (c *bookAdultsCmd) Run(e *env) error {
 
 // check runs a command and prints the state of the right to rent checks.
 func (b *bookingArg) check(e *env, command func(marketplace.ID) marketplace.Command) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		id, err := e.booking(s, b.Booking)
-		if err != nil {
-			return err
-		}
+	return e.withID(e.booking, b.Booking, func(s *sqlite.Store, id marketplace.ID) error {
 		if _, err := e.do(s, command(id)); err != nil {
 			return err
 		}

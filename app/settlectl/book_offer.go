@@ -23,11 +23,7 @@ func (c *bookOfferCmd) Run(e *env) error {
 	if report.FormatOf(c.Out) != "html" {
 		return usageError{errors.New("the file name for --out must end in .html")}
 	}
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		id, err := e.booking(s, c.Booking)
-		if err != nil {
-			return err
-		}
+	return e.withID(e.booking, c.Booking, func(s *sqlite.Store, id marketplace.ID) error {
 		phone, err := s.Setting(e.ctx, pack.SettingPhone)
 		if err != nil {
 			return err

@@ -81,11 +81,7 @@ type bookKeepCmd struct{ bookingArg }
 
 // Run records it.
 func (c *bookKeepCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		id, err := e.booking(s, c.Booking)
-		if err != nil {
-			return err
-		}
+	return e.withID(e.booking, c.Booking, func(s *sqlite.Store, id marketplace.ID) error {
 		if _, err := e.do(s, marketplace.KeepRoom{Booking: id}); err != nil {
 			return err
 		}

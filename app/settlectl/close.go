@@ -23,11 +23,7 @@ func (c *closeCmd) Run(e *env) error {
 	if c.Reason != marketplace.ReasonLeft && (!c.On.IsZero() || c.Why != "") {
 		return usageError{errors.New("--on and --why can only be used with --reason left")}
 	}
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		id, err := e.arrival(s, c.Arrival)
-		if err != nil {
-			return err
-		}
+	return e.withID(e.arrival, c.Arrival, func(s *sqlite.Store, id marketplace.ID) error {
 		d, err := s.ArrivalDetail(e.ctx, id)
 		if err != nil {
 			return err
@@ -110,11 +106,7 @@ type reopenCmd struct {
 
 // Run opens the arrival and shows it.
 func (c *reopenCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		id, err := e.arrival(s, c.Arrival)
-		if err != nil {
-			return err
-		}
+	return e.withID(e.arrival, c.Arrival, func(s *sqlite.Store, id marketplace.ID) error {
 		if _, err := e.do(s, marketplace.ReopenArrival{Arrival: id}); err != nil {
 			return err
 		}

@@ -65,11 +65,7 @@ type memberRenameCmd struct {
 
 // Run saves the name.
 func (c *memberRenameCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		id, err := e.person(s, c.Person)
-		if err != nil {
-			return err
-		}
+	return e.withID(e.person, c.Person, func(s *sqlite.Store, id marketplace.ID) error {
 		if _, err := e.do(s, marketplace.RenameMember{Person: id, Name: c.Name}); err != nil {
 			return err
 		}

@@ -14,6 +14,20 @@ const minIDDigits = 6
 // pageRows is how many rows of a list are read at a time.
 const pageRows = 1000
 
+// resolver finds the id that starts with what was typed.
+type resolver func(s *sqlite.Store, typed string) (marketplace.ID, error)
+
+// withID is [env.with] for a command about one record.
+func (e *env) withID(resolve resolver, typed string, f func(s *sqlite.Store, id marketplace.ID) error) error {
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		id, err := resolve(s, typed)
+		if err != nil {
+			return err
+		}
+		return f(s, id)
+	})
+}
+
 // pick resolves an id prefix against a list, page by page.
 func pick(what, typed string, page func(offset int) ([]marketplace.ID, error)) (marketplace.ID, error) {
 	typed = strings.ToLower(strings.TrimSpace(typed))
@@ -45,7 +59,7 @@ func pick(what, typed string, page func(offset int) ([]marketplace.ID, error)) (
 }
 
 // pickAny resolves an id prefix against several lists.
-func pickAny(s *sqlite.Store, what, typed string, lists ...func(*sqlite.Store, string) (marketplace.ID, error)) (marketplace.ID, error) {
+func pickAny(s *sqlite.Store, what, typed string, lists ...resolver) (marketplace.ID, error) {
 	return pick(what, typed, func(int) (found []marketplace.ID, _ error) {
 		for _, resolve := range lists {
 			if id, err := resolve(s, typed); err == nil {

@@ -38,11 +38,7 @@ func instantOf(r *marketplace.RoomRules) instantOut {
 
 // Run sets them.
 func (c *listingInstantCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		id, err := e.room(s, c.Room)
-		if err != nil {
-			return err
-		}
+	return e.withID(e.room, c.Room, func(s *sqlite.Store, id marketplace.ID) error {
 		rules := marketplace.RoomRules{On: c.For != "none", MinNights: c.MinNights, MaxNights: c.MaxNights, NoticeDays: c.Notice, GapDays: c.Gap}
 		if c.For == "any" {
 			rules.For = marketplace.InstantAny

@@ -22,11 +22,7 @@ func (c *agentLetterCmd) Run(e *env) error {
 	if flags.Format != "pdf" && flags.Format != "html" {
 		return usageError{errors.New("the file name for --out must end in .pdf or .html")}
 	}
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		id, err := e.arrival(s, c.Arrival)
-		if err != nil {
-			return err
-		}
+	return e.withID(e.arrival, c.Arrival, func(s *sqlite.Store, id marketplace.ID) error {
 		letter, err := pack.Letter(e.ctx, s, id, e.time())
 		if err != nil {
 			return err

@@ -247,11 +247,7 @@ func (r *roomArg) act(e *env, command func(id marketplace.ID) marketplace.Comman
 
 // change is act for a command that needs the room's current details.
 func (r *roomArg) change(e *env, command func(*marketplace.RoomDetail) marketplace.Command, remarks ...func(*marketplace.RoomDetail)) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		id, err := e.room(s, r.Room)
-		if err != nil {
-			return err
-		}
+	return e.withID(e.room, r.Room, func(s *sqlite.Store, id marketplace.ID) error {
 		d, err := s.RoomDetail(e.ctx, id)
 		if err != nil {
 			return err
@@ -340,11 +336,7 @@ type listingClaimCmd struct {
 
 // Run claims it.
 func (c *listingClaimCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		id, err := e.room(s, c.Room)
-		if err != nil {
-			return err
-		}
+	return e.withID(e.room, c.Room, func(s *sqlite.Store, id marketplace.ID) error {
 		home, err := e.home(s, c.Home, marketplace.ID{})
 		if err != nil {
 			return err

@@ -27,11 +27,7 @@ func (c *listingJourneyCmd) Run(e *env) error {
 	if err != nil {
 		return err
 	}
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		id, err := e.room(s, c.Room)
-		if err != nil {
-			return err
-		}
+	return e.withID(e.room, c.Room, func(s *sqlite.Store, id marketplace.ID) error {
 		answer := marketplace.Commute{Site: work.Code, By: commute.WayOf(c.By).Code, Minutes: c.Minutes}
 		if _, err := e.do(s, marketplace.StateCommute{Room: id, Commute: answer}); err != nil {
 			return err

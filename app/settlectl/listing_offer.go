@@ -176,11 +176,7 @@ type listingAddHostCmd struct {
 
 // Run adds them.
 func (c *listingAddHostCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		id, err := e.room(s, c.Room)
-		if err != nil {
-			return err
-		}
+	return e.withID(e.room, c.Room, func(s *sqlite.Store, id marketplace.ID) error {
 		if _, err := e.do(s, marketplace.AddAwaitedHost{Room: id}); err != nil {
 			return err
 		}

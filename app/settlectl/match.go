@@ -52,11 +52,7 @@ func candidateRow(c match.Candidate, wish string) candidateOut {
 
 // Run lists them, the best first.
 func (c *volunteersCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		id, err := e.arrivalOrColleague(s, c.Arrival)
-		if err != nil {
-			return err
-		}
+	return e.withID(e.arrivalOrColleague, c.Arrival, func(s *sqlite.Store, id marketplace.ID) error {
 		ranking, err := match.Read(e.ctx, s, match.Rank, match.Need{Arrival: id, Kind: c.Kind, At: instantOrZero(c.At)})
 		if err != nil {
 			return err
@@ -174,7 +170,7 @@ func (c *matchCmd) choice(e *env, s *sqlite.Store) (choice match.Choice, err err
 	return choice, nil
 }
 
-func resolveEach(s *sqlite.Store, typed []string, resolve func(*sqlite.Store, string) (marketplace.ID, error)) (all []marketplace.ID, _ error) {
+func resolveEach(s *sqlite.Store, typed []string, resolve resolver) (all []marketplace.ID, _ error) {
 	for _, text := range typed {
 		id, err := resolve(s, text)
 		if err != nil {

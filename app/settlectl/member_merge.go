@@ -89,11 +89,7 @@ type memberSeparateCmd struct {
 
 // Run undoes it.
 func (c *memberSeparateCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		id, err := e.anyRecord(s, c.Duplicate)
-		if err != nil {
-			return err
-		}
+	return e.withID(e.anyRecord, c.Duplicate, func(s *sqlite.Store, id marketplace.ID) error {
 		if _, err := e.do(s, membermerge.Undo{Duplicate: id}); err != nil {
 			return err
 		}

@@ -14,11 +14,7 @@ type moveCmd struct {
 
 // Run moves them, or asks a coordinator's computer to.
 func (c *moveCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		id, err := e.arrival(s, c.Arrival)
-		if err != nil {
-			return err
-		}
+	return e.withID(e.arrival, c.Arrival, func(s *sqlite.Store, id marketplace.ID) error {
 		ref, err := e.reference()
 		if err != nil {
 			return err

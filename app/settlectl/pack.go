@@ -36,11 +36,7 @@ func (c *packCmd) Run(e *env) error {
 	if err != nil {
 		return err
 	}
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		id, err := e.arrival(s, c.Arrival)
-		if err != nil {
-			return err
-		}
+	return e.withID(e.arrival, c.Arrival, func(s *sqlite.Store, id marketplace.ID) error {
 		p, err := pack.Read(e.ctx, s, id, e.time())
 		if err != nil {
 			return err

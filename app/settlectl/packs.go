@@ -101,15 +101,8 @@ func (c *packsCmd) Run(e *env) error {
 }
 
 func (c *packsCmd) chosen(e *env, s *sqlite.Store) (all []marketplace.ID, err error) {
-	for _, typed := range c.Arrivals {
-		id, err := e.arrival(s, typed)
-		if err != nil {
-			return nil, err
-		}
-		all = append(all, id)
-	}
-	if all != nil {
-		return all, nil
+	if len(c.Arrivals) > 0 {
+		return resolveEach(s, c.Arrivals, e.arrival)
 	}
 	rows, err := s.Arrivals(e.ctx, marketplace.ArrivalFilter{Org: string(c.Org), From: cmp.Or(c.From, marketplace.DateOf(e.time())), To: c.To})
 	for _, row := range rows {

@@ -163,11 +163,7 @@ type pairingArg struct {
 }
 
 func (p *pairingArg) act(e *env, command func(id marketplace.ID) marketplace.Command) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		id, err := e.pairing(s, p.Pairing)
-		if err != nil {
-			return err
-		}
+	return e.withID(e.pairing, p.Pairing, func(s *sqlite.Store, id marketplace.ID) error {
 		if _, err := e.do(s, command(id)); err != nil {
 			return err
 		}
@@ -226,11 +222,7 @@ type pairStillGoCmd struct{ pairingArg }
 
 // Run agrees to the landing that this computer shows.
 func (c *pairStillGoCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		id, err := e.pairing(s, c.Pairing)
-		if err != nil {
-			return err
-		}
+	return e.withID(e.pairing, c.Pairing, func(s *sqlite.Store, id marketplace.ID) error {
 		still := marketplace.StillGo{Pairing: id}
 		if err := s.WithView(e.ctx, func(v marketplace.View) error {
 			o, err := v.OfferOfPairing(id)

@@ -141,11 +141,7 @@ func (f stayTermsFlags) change(stay payment.Stay) (marketplace.Command, error) {
 
 // Run changes what the flags say, and shows the result.
 func (c *bookPaysCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		id, err := e.booking(s, c.Booking)
-		if err != nil {
-			return err
-		}
+	return e.withID(e.booking, c.Booking, func(s *sqlite.Store, id marketplace.ID) error {
 		b, err := s.BookingDetail(e.ctx, id)
 		if err != nil {
 			return err

@@ -235,11 +235,7 @@ type placementsConfirmCmd struct {
 
 // Run confirms their computers.
 func (c *placementsConfirmCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		id, err := e.person(s, c.Person)
-		if err != nil {
-			return err
-		}
+	return e.withID(e.person, c.Person, func(s *sqlite.Store, id marketplace.ID) error {
 		if _, err := e.do(s, safety.ConfirmComputers{Person: id}); err != nil {
 			return err
 		}

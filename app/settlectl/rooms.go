@@ -161,11 +161,7 @@ type busyOut struct {
 
 // Run shows it.
 func (c *roomCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		id, err := e.room(s, c.Room)
-		if err != nil {
-			return err
-		}
+	return e.withID(e.room, c.Room, func(s *sqlite.Store, id marketplace.ID) error {
 		d, err := s.RoomDetail(e.ctx, id)
 		if err != nil {
 			return err

@@ -107,11 +107,7 @@ type offerCmd struct {
 
 // Run shows it.
 func (c *offerCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		id, err := e.offer(s, c.Offer)
-		if err != nil {
-			return err
-		}
+	return e.withID(e.offer, c.Offer, func(s *sqlite.Store, id marketplace.ID) error {
 		return e.showOffer(s, id)
 	})
 }
@@ -222,11 +218,7 @@ type offerArg struct {
 }
 
 func (o *offerArg) move(e *env, to marketplace.OfferState) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		id, err := e.offer(s, o.Offer)
-		if err != nil {
-			return err
-		}
+	return e.withID(e.offer, o.Offer, func(s *sqlite.Store, id marketplace.ID) error {
 		if _, err := e.do(s, marketplace.MoveOffer{Offer: id, To: to}); err != nil {
 			return err
 		}

@@ -124,17 +124,13 @@ func (c *eraseCmd) Run(e *env) error {
 		}
 		return e.answer(out, func(p *paper) {
 			if out.Waiting == 0 {
-				p.f("This person’s details have been erased from this computer. " +
-					"They will be erased from each of the other computers when this change reaches it. " +
-					"Removed computers and earlier backups keep what they have.\n")
+				p.f(erasedHere)
 			} else {
 				p.f("Everything you entered about this person has been erased. Your colleagues entered %s. "+
 					"Settle will erase that information when those colleagues or a coordinator next connect.\n",
 					plural.Of(out.Waiting, "more item"))
 			}
-			p.f("Backups, packs and other saved files still contain this person’s details.\n")
-			p.f("Settle keeps any incidents that involve this person until each incident’s own deletion date.\n")
-			p.f("Settle also keeps %s.\n", diary.LeftAfterErasing)
+			p.f(keptAfterErasing)
 			if !out.Closed {
 				p.f("Their record is still open. If they are not coming, run this command to cancel their bookings and "+
 					"volunteer help:\n    settlectl close %s\n", short(out.Arrival))

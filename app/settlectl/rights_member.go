@@ -110,10 +110,18 @@ func (e *env) eraseMember(s *sqlite.Store, id marketplace.ID) error {
 	return e.answer(out, func(p *paper) { out.show(p, computers) })
 }
 
-func (out *erasedMemberOut) show(p *paper, computers int) {
-	p.f("This person’s details have been erased from this computer. " +
+// These are said after erasing an arrival or a member.
+const (
+	erasedHere = "This person’s details have been erased from this computer. " +
 		"They will be erased from each of the other computers when this change reaches it. " +
-		"Removed computers and earlier backups keep what they have.\n")
+		"Removed computers and earlier backups keep what they have.\n"
+	keptAfterErasing = "Backups, packs and other saved files still contain this person’s details.\n" +
+		"Settle keeps any incidents that involve this person until each incident’s own deletion date.\n" +
+		"Settle also keeps " + diary.LeftAfterErasing + ".\n"
+)
+
+func (out *erasedMemberOut) show(p *paper, computers int) {
+	p.f(erasedHere)
 	if out.Waiting > 0 {
 		p.f("Settle still has %s that colleagues entered or that another host needs. "+
 			"Anything that colleagues entered will be erased when they or a coordinator next connect.\n", plural.Of(out.Waiting, "item"))
@@ -127,9 +135,7 @@ func (out *erasedMemberOut) show(p *paper, computers int) {
 	if out.Stopped {
 		p.f("Placements with this person are still stopped. The stop keeps their name and address until placements are resumed.\n")
 	}
-	p.f("Backups, packs and other saved files still contain this person’s details.\n")
-	p.f("Settle keeps any incidents that involve this person until each incident’s own deletion date.\n")
-	p.f("Settle also keeps %s.\n", diary.LeftAfterErasing)
+	p.f(keptAfterErasing)
 	if computers > 0 {
 		p.f("Their computers have not been removed. After each one has connected, you can remove it with settlectl revoke.\n")
 	}

@@ -46,8 +46,7 @@ func (v *view) Offer(id marketplace.ID) (*marketplace.Offer, error) {
 
 func found[T any](aggregate *T, err error, what string) (*T, error) {
 	if err == nil && aggregate == nil {
-		err = marketplace.Errorf(marketplace.NotFound, "Settle cannot find this %s. This computer may not be up to date. "+
-			"Check the list again.", what)
+		err = notHere(what)
 	}
 	return aggregate, err
 }

@@ -353,14 +353,6 @@ func bedElsewhere(v View, person ID, dates Range, except ID) (bed *Booking, void
 	return nil, void, nil
 }
 
-// are returns how many there are: "1 is", "2 are".
-func are(n int) string {
-	if n == 1 {
-		return "1 is"
-	}
-	return thousands(n) + " are"
-}
-
 // lapsed returns the party's bookings of the room that still occupy nights although they are over: acceptances not
 // confirmed in time, and ended bookings whose guests came anyway.
 func (p *party) lapsed(r *Room, now Instant) []*Booking {

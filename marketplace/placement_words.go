@@ -29,7 +29,7 @@ func (p *Placement) Refusal(found fit.Findings) error {
 			count(p.LodgerLimit, "lodger")).On("arrivals")
 	case code == fit.HomeFull:
 		return Errorf(Refused, "This home can only take %s at a time, and %s already booked on some of these nights. "+
-			"Choose other dates or another room.", count(p.LodgerLimit, "lodger"), are(p.Lodgers)).On("dates")
+			"Choose other dates or another room.", count(p.LodgerLimit, "lodger"), plural.Count(p.Lodgers, "is", "are")).On("dates")
 	case code == fit.FamilyTooLarge:
 		return Errorf(Changed, "This room is now too small for the number of people coming. Choose another room.")
 	case code.Has(fit.Requests):

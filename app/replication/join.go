@@ -1,6 +1,7 @@
 package replication
 
 import (
+	"cmp"
 	"context"
 	"encoding/hex"
 	"encoding/json"
@@ -187,7 +188,7 @@ func JoinAgain(ctx context.Context, store *sqlite.Store, i Invitation) error {
 		return marketplace.Errorf(marketplace.Refused, "You are already a member of %s. This invitation is for %s. "+
 			"To move your rooms, arrivals and offers, first save them using settlectl export. "+
 			"Then join the new system using a different data folder, and import them there.",
-			orWord(me.System, "a system"), other)
+			cmp.Or(me.System, "a system"), other)
 	}
 	_, joining, err := Waits(ctx, store)
 	if err != nil {
@@ -237,13 +238,6 @@ func needsInvitation(ctx context.Context, store *sqlite.Store, i Invitation) (bo
 	refused := now.Trouble == TroubleRevoked || now.Trouble == TroubleStranger || now.Trouble == TroubleUsed ||
 		now.KeyReused()
 	return wentWrong || refused || admission == sqlite.AdmissionRevoked || admission == sqlite.AdmissionUnknown && now.Own > 1, err
-}
-
-func orWord(name, otherwise string) string {
-	if name == "" {
-		return otherwise
-	}
-	return name
 }
 
 // saveJoining stores the addresses and whatever else is needed until admission.

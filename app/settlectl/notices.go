@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"math"
 	"path/filepath"
@@ -256,7 +257,7 @@ func (c *toldCmd) Run(e *env) error {
 		if c.Guest {
 			return c.tellGuest(e, s)
 		}
-		all, err := e.noticesAbout(s, orText(c.About, "?"))
+		all, err := e.noticesAbout(s, cmp.Or(c.About, "?"))
 		if err != nil {
 			return err
 		}
@@ -269,7 +270,7 @@ func (c *toldCmd) Run(e *env) error {
 			return err
 		}
 		for _, id := range c.Also {
-			more, err := e.noticesAbout(s, orText(id, "?"))
+			more, err := e.noticesAbout(s, cmp.Or(id, "?"))
 			if err != nil {
 				return err
 			}

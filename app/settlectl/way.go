@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -311,19 +312,19 @@ func commandLine(c marketplace.Command) string {
 	case marketplace.WriteAgain:
 		return words("member write-again", c.Device.String()[:shortDigits])
 	case marketplace.ChangeRoles:
-		return words("member roles", short(c.Person), "--org", c.Org, "--roles", orText(c.Roles.String(), `""`))
+		return words("member roles", short(c.Person), "--org", c.Org, "--roles", cmp.Or(c.Roles.String(), `""`))
 	case marketplace.WithdrawInvitation:
 		return words("member withdraw", short(marketplace.SubjectOf(c.Invitation)))
 	case marketplace.RevokeDevice:
 		if c == (marketplace.RevokeDevice{Device: c.Device}) {
 			return words("revoke", c.Device.String()[:shortDigits])
 		}
-		return words("revoke", c.Device.String()[:shortDigits], "--reason", c.Reason.String(), "--since", orText(instant(c.Since), "WHEN"))
+		return words("revoke", c.Device.String()[:shortDigits], "--reason", c.Reason.String(), "--since", cmp.Or(instant(c.Since), "WHEN"))
 	case marketplace.InvitePerson:
 		if !c.Person.IsZero() {
 			return words("invite --for", short(c.Person), "--out FILE")
 		}
-		return words("invite --org", orText(c.Org, "TRUST"), "--person NAME --roles", orText(c.Roles.String(), "ROLES"), "--out FILE")
+		return words("invite --org", cmp.Or(c.Org, "TRUST"), "--person NAME --roles", cmp.Or(c.Roles.String(), "ROLES"), "--out FILE")
 	}
 	return ""
 }
@@ -374,11 +375,4 @@ func sideWord(s marketplace.Side) string {
 	return ""
 }
 
-func orWord(id marketplace.ID, word string) string { return orText(short(id), word) }
-
-func orText(s, word string) string {
-	if s == "" {
-		return word
-	}
-	return s
-}
+func orWord(id marketplace.ID, word string) string { return cmp.Or(short(id), word) }

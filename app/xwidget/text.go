@@ -137,19 +137,11 @@ func (t *Text) lines(width float32) []string {
 	}
 	lines := p.wrap(t.Content, fit)
 	if t.MaxLines > 0 && len(lines) > t.MaxLines {
-		rest := joinFrom(lines, t.MaxLines-1)
+		rest := strings.Join(lines[t.MaxLines-1:], " ")
 		lines = append(lines[:t.MaxLines-1:t.MaxLines-1], p.truncate(rest, fit))
 	}
 	*w = wrapping{t.Content, t.Style, t.MaxLines, width, lines}
 	return lines
-}
-
-func joinFrom(lines []string, i int) string {
-	s := lines[i]
-	for _, l := range lines[i+1:] {
-		s += " " + l
-	}
-	return s
 }
 
 // CreateRenderer is called by Fyne.

@@ -204,7 +204,7 @@ func (x *export) readArrivals(ctx context.Context) error {
 		if d.Closed || d.At.Date()+marketplace.Date(d.Nights) < x.Today && !x.booked[r.Arrival] {
 			table = past
 		}
-		table.add(append(row, dateText(j.Days[marketplace.DayStart]), cell.If(j.Answers.Buddy != marketplace.WishUnsaid, j.Answers.Buddy.String()),
+		table.add(append(row, j.Days[marketplace.DayStart].String(), cell.If(j.Answers.Buddy != marketplace.WishUnsaid, j.Answers.Buddy.String()),
 			d.Personal.Taxi, d.Personal.TaxiPhone, d.Personal.Wish, d.Personal.TaxiFare, d.Personal.WomensRoom, d.Personal.MetBy, d.Personal.MetByPhone)...)
 		table.people = append(table.people, r.Arrival.String())
 		if waiting[r.Arrival] {
@@ -246,20 +246,13 @@ func (x *export) readOffers(ctx context.Context) error {
 				days = append(days, time.Weekday((day+1)%7).String())
 			}
 		}
-		table.add(r.Offer.String(), r.Volunteer, r.Facts.Org, r.Facts.Kind.String(), strings.Join(days, ", "), dateText(r.Facts.From), dateText(r.Facts.Until),
+		table.add(r.Offer.String(), r.Volunteer, r.Facts.Org, r.Facts.Kind.String(), strings.Join(days, ", "), r.Facts.From.String(), r.Facts.Until.String(),
 			strconv.Itoa(r.Facts.Capacity), strings.Join(r.Facts.Languages, ", "), r.Title, r.Note,
 			strings.Join(r.Facts.Airports, ", "), strings.Join(r.Facts.Outcodes, ", "))
 		table.people = append(table.people, cmp.Or(r.Facts.Volunteer, r.Offer).String())
 	}
 	x.sheets = append(x.sheets, table)
 	return nil
-}
-
-func dateText(d marketplace.Date) string {
-	if d.IsZero() {
-		return ""
-	}
-	return d.String()
 }
 
 // readDirectory adds every organisation's entries, if there are any.

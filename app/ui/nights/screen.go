@@ -217,12 +217,7 @@ func subtitle(whole marketplace.NightsRow) string {
 	return line
 }
 
-func people(n int) string {
-	if n == 1 {
-		return "1 person"
-	}
-	return xwidget.FormatCount(n) + " people"
-}
+func people(n int) string { return plural.Count(n, "person", "people") }
 
 func (s *screen) empty() fyne.CanvasObject {
 	if s.filters.any() {

@@ -3,6 +3,7 @@ package ui
 import (
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
@@ -51,7 +52,7 @@ func (e Erasing) Ask(desk Desk, done func()) {
 func lines(heading string, words []string) fyne.CanvasObject {
 	box := xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Strong, heading))
 	for _, w := range words {
-		box.Add(xwidget.TopRow(look.Space8, xwidget.NewGlyph(look.IconMinus, look.ColorSecondary, 20), xwidget.Grow(xwidget.NewText(xwidget.Body, w))))
+		box.Add(parts.Point(look.IconMinus, w))
 	}
 	return box
 }

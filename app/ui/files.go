@@ -53,8 +53,7 @@ func (s *Shell) Save(title, name string, chosen func(path string)) {
 	}
 	v.field = xwidget.NewField(label, "", v.name)
 	v.where = xwidget.NewText(xwidget.Body, v.folder)
-	other := xwidget.NewButton(xwidget.Secondary, "Choose another folder", v.elsewhere)
-	other.Compact = true
+	other := CompactButton(xwidget.Secondary, "Choose another folder", v.elsewhere)
 	folder := xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Strong, "Folder"), v.where)
 	content := xwidget.VBox(look.Space24, v.field, xwidget.Row(look.Space16, xwidget.Grow(folder), other))
 	v.close = s.Dialog(title, content, Verb{Text: "Cancel", Kind: xwidget.Secondary}, Verb{Text: "Save", Kind: xwidget.Primary, Do: v.save})

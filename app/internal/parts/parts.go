@@ -55,3 +55,8 @@ func Line(content fyne.CanvasObject, actions ...fyne.CanvasObject) fyne.CanvasOb
 func present(all []fyne.CanvasObject) []fyne.CanvasObject {
 	return slices.DeleteFunc(slices.Clone(all), func(o fyne.CanvasObject) bool { return o == nil })
 }
+
+// Point is one line of a list, with an icon for its bullet.
+func Point(icon look.Icon, text string) fyne.CanvasObject {
+	return xwidget.TopRow(look.Space8, xwidget.NewGlyph(icon, look.ColorSecondary, 20), xwidget.Grow(xwidget.NewText(xwidget.Body, text)))
+}

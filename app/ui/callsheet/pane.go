@@ -59,12 +59,10 @@ func (s *screen) buildUndoBar() {
 
 // button returns the focus to the list, because the button may be gone once it has acted.
 func (s *screen) button(a action) *xwidget.Button {
-	b := xwidget.NewButton(a.kind, a.label, func() {
+	return ui.CompactButton(a.kind, a.label, func() {
 		s.focusList()
 		a.do()
 	})
-	b.Compact = true
-	return b
 }
 
 // buttons makes the pane's buttons for the actions that are wanted. Several rare ones share a menu.

@@ -255,11 +255,10 @@ func (s *screen) history() fyne.CanvasObject {
 			row = append(row, xwidget.NewTag(look.Purple, "Upcoming"))
 		}
 		if p.Ref != shown.Ref {
-			b := xwidget.NewButton(xwidget.Quiet, "View areas", func() {
+			b := ui.CompactButton(xwidget.Quiet, "View areas", func() {
 				s.chosen = p.Ref
 				s.show()
 			})
-			b.Compact = true
 			row = append(row, b)
 		}
 		parts.Add(xwidget.Row(look.Space8, row...))

@@ -87,9 +87,7 @@ func fill(c *fyne.Container, objects ...fyne.CanvasObject) {
 }
 
 func button(text string, tapped func()) *xwidget.Button {
-	b := xwidget.NewButton(xwidget.Secondary, text, tapped)
-	b.Compact = true
-	return b
+	return ui.CompactButton(xwidget.Secondary, text, tapped)
 }
 
 func nights(r marketplace.Range) string {

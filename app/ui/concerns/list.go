@@ -82,8 +82,7 @@ func (s *screen) concernRow(c speakup.Concern) fyne.CanvasObject {
 	if c.ReplyDue != 0 && c.ReplyDue < today {
 		row.Add(xwidget.NewTag(look.Warning, "Reply overdue"))
 	}
-	read := xwidget.NewButton(xwidget.Secondary, "Read concern", func() { s.showConcern(s.inbox, c) })
-	read.Compact = true
+	read := ui.CompactButton(xwidget.Secondary, "Read concern", func() { s.showConcern(s.inbox, c) })
 	row.Add(read)
 	return row
 }

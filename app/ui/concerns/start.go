@@ -90,8 +90,7 @@ func (s *screen) guardianRow(g marketplace.Guardian) fyne.CanvasObject {
 	row := xwidget.Row(look.Space16, xwidget.Grow(xwidget.VBox(2,
 		xwidget.NewText(xwidget.Strong, labelOf(g)), paragraph(g.Contact()), xwidget.NewText(xwidget.Muted, speakup.ReadsSince(g)))))
 	if speakup.MayEdit(s.desk.Me(), g) {
-		edit := xwidget.NewButton(xwidget.Secondary, "Edit details", func() { s.editDetails(g.Person) })
-		edit.Compact = true
+		edit := ui.CompactButton(xwidget.Secondary, "Edit details", func() { s.editDetails(g.Person) })
 		row.Add(edit)
 	}
 	return row

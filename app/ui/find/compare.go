@@ -181,23 +181,19 @@ func (c *comparison) cheapest(rooms []marketplace.RoomDetail) string {
 }
 
 func (c *comparison) openButton(d marketplace.RoomDetail) fyne.CanvasObject {
-	b := xwidget.NewButton(xwidget.Secondary, "View room", func() { c.desk.Go(c.stay.On(ui.ToID(ui.PageRoom, d.ID))) })
-	b.Compact = true
-	return b
+	return ui.CompactButton(xwidget.Secondary, "View room", func() { c.desk.Go(c.stay.On(ui.ToID(ui.PageRoom, d.ID))) })
 }
 
 func (c *comparison) dropButton(d marketplace.RoomDetail, rooms int) fyne.CanvasObject {
 	if rooms < 3 {
 		return container.NewStack()
 	}
-	b := xwidget.NewButton(xwidget.Quiet, "Remove", func() {
+	return ui.CompactButton(xwidget.Quiet, "Remove", func() {
 		c.picked = slices.DeleteFunc(c.picked, func(id marketplace.ID) bool { return id == d.ID })
 		c.route = withPicks(c.route, c.picked)
 		c.desk.Replace(c.route)
 		c.load()
 	})
-	b.Compact = true
-	return b
 }
 
 // columnsOf puts equal columns side by side, the first for the labels.

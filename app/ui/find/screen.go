@@ -91,8 +91,7 @@ func (s *screen) Content() fyne.CanvasObject {
 
 	s.hint.MaxLines = 1
 	s.fold = xwidget.NewGlyphButton(look.IconFilter, "", func() { s.toggleFilters(s.filters.bar.Visible()) })
-	s.compareButton = xwidget.NewButton(xwidget.Primary, "", s.compare)
-	s.compareButton.Compact = true
+	s.compareButton = ui.CompactButton(xwidget.Primary, "", s.compare)
 	s.unchecked = xwidget.NewTag(look.Warning, "Check travel to work if no time is shown")
 	s.unchecked.Hidden = true
 	summary := xwidget.Flow(look.Space8, s.count, s.unchecked)

@@ -5,6 +5,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -75,7 +76,7 @@ func (a *answers) contactChange(was *answers, me marketplace.Me) []marketplace.C
 func bullets(lines []string) fyne.CanvasObject {
 	list := xwidget.VBox(look.Space8)
 	for _, l := range lines {
-		list.Add(xwidget.TopRow(look.Space8, xwidget.NewGlyph(look.IconMinus, look.ColorSecondary, 20), xwidget.Grow(xwidget.NewText(xwidget.Body, l))))
+		list.Add(parts.Point(look.IconMinus, l))
 	}
 	return list
 }

@@ -10,6 +10,7 @@ import (
 
 	"settle.example/settle/app/internal/commuteform"
 	"settle.example/settle/app/internal/ownpage"
+	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
@@ -177,7 +178,7 @@ func (s *roomPage) state() fyne.CanvasObject {
 	if len(missing) > 0 && d.StateNow != marketplace.RoomRetired {
 		lines := xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Strong, "Details you still need to add"))
 		for _, m := range missing {
-			lines.Add(xwidget.TopRow(look.Space8, xwidget.NewGlyph(look.IconMinus, look.ColorSecondary, 20), xwidget.Grow(xwidget.NewText(xwidget.Body, m))))
+			lines.Add(parts.Point(look.IconMinus, m))
 		}
 		if d.StateNow != marketplace.RoomDraft { // a draft is finished as a whole
 			lines.Add(xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Complete listing", s.complete)))

@@ -68,8 +68,7 @@ func (s *screen) pairing(p marketplace.PairingRow) fyne.CanvasObject {
 	}
 	parts := []fyne.CanvasObject{xwidget.Grow(xwidget.VBox(2, words...)), xwidget.NewTag(standing.Tag(p.State))}
 	if verb, to := nextStep(p); verb != "" {
-		b := xwidget.NewButton(xwidget.Secondary, verb, func() { s.desk.Go(to) })
-		b.Compact = true
+		b := ui.CompactButton(xwidget.Secondary, verb, func() { s.desk.Go(to) })
 		parts = append(parts, b)
 	}
 	return xwidget.Row(look.Space16, parts...)

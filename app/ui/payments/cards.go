@@ -6,6 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
@@ -75,7 +76,5 @@ func (s *screen) defaultCard() fyne.CanvasObject {
 }
 
 func button(label string, pressed func()) fyne.CanvasObject {
-	b := xwidget.NewButton(xwidget.Secondary, label, pressed)
-	b.Compact = true
-	return b
+	return ui.CompactButton(xwidget.Secondary, label, pressed)
 }

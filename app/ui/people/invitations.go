@@ -260,11 +260,10 @@ func (v *invitations) candidate(r marketplace.InvitationRow, id marketplace.Devi
 	if len(r.Uses) == 1 {
 		verb, toast = "Allow to join", invitee(r)+" has joined."
 	}
-	choose := xwidget.NewButton(xwidget.Secondary, verb, func() {
+	choose := ui.CompactButton(xwidget.Secondary, verb, func() {
 		closing()
 		v.s.desk.Act(marketplace.ChooseInvitee{Device: id}, toast, nil)
 	})
-	choose.Compact = true
 	return xwidget.Row(12, xwidget.Grow(xwidget.VBox(2, xwidget.NewText(xwidget.Body, title), xwidget.NewText(xwidget.Caption, c.SeenAt(v.s.now())),
 		xwidget.NewText(xwidget.Strong, "ID starts with "+id.String()[:4]))), choose)
 }

@@ -8,6 +8,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/internal/deskwork"
+	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -109,8 +110,7 @@ func (s *screen) confirmLeaving(c leaver.Leave, p leaver.Plan) {
 
 func points(icon look.Icon, sentences []string) (rows []fyne.CanvasObject) {
 	for _, sentence := range sentences {
-		rows = append(rows, xwidget.TopRow(look.Space8, xwidget.NewGlyph(icon, look.ColorSecondary, 20),
-			xwidget.Grow(xwidget.NewText(xwidget.Body, sentence))))
+		rows = append(rows, parts.Point(icon, sentence))
 	}
 	return rows
 }

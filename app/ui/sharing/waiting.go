@@ -49,8 +49,7 @@ func (s *screen) showConflicts(rows []marketplace.BookingRow) {
 		s.conflicts.Add(xwidget.NewText(xwidget.Strong, "The same nights have been booked on 2 computers"))
 	}
 	for _, r := range rows {
-		settle := xwidget.NewButton(xwidget.Secondary, "View double booking", func() { s.desk.Go(ui.ToID(ui.PageBooking, r.Booking)) })
-		settle.Compact = true
+		settle := ui.CompactButton(xwidget.Secondary, "View double booking", func() { s.desk.Go(ui.ToID(ui.PageBooking, r.Booking)) })
 		s.conflicts.Add(xwidget.Row(look.Space16, xwidget.Grow(xwidget.VBox(2, xwidget.NewText(xwidget.Strong, r.Guest),
 			xwidget.NewText(xwidget.Muted, r.RoomTitle+", "+r.WholeStay().From.Long()+" to "+r.Dates.To.Long()))), settle))
 	}

@@ -134,8 +134,7 @@ func (c Conflict) room(desk ui.Desk, h marketplace.RoomHit, best bool) fyne.Canv
 	fittags.AddTo(words, h.Findings)
 	parts := []fyne.CanvasObject{xwidget.Grow(words)}
 	if c.Guest(desk.Me()) && !h.Findings.Has(fit.Traceable) { // the room's own page explains that risk first
-		ask := xwidget.NewButton(xwidget.Secondary, "Request room", func() { c.Ask(desk, h) })
-		ask.Compact = true
+		ask := ui.CompactButton(xwidget.Secondary, "Request room", func() { c.Ask(desk, h) })
 		parts = append(parts, ask)
 	}
 	return xwidget.Row(look.Space16, parts...)

@@ -58,14 +58,8 @@ var situations = map[string]func(*randomUser) m.ID{
 		}
 		return m.ID{}
 	},
-	"two-rooms": func(u *randomUser) m.ID {
-		guest := u.addArrival()
-		first := u.book(guest)
-		u.act(m.ConfirmBooking{Booking: first})
-		second := u.act(m.RequestBooking{Room: u.addRoom(m.ID{}), Arrivals: []m.ID{guest}, Dates: u.stay(), Instead: first})
-		u.act(m.AcceptBooking{Booking: second})
-		return first
-	},
+	"two-rooms":   func(u *randomUser) m.ID { return u.bookAndMove(u.addArrival()) },
+	"three-rooms": func(u *randomUser) m.ID { return u.bookAndMove(u.addArrival(), u.addArrival()) },
 	"wrong-area": func(u *randomUser) m.ID {
 		room := liveRoom(u.act(m.AddHome{LodgerLimit: 2, Address: "2 Mill Lane, Guildford"}), "Attic room")
 		room.Facts.Area = "Walton"
@@ -250,4 +244,15 @@ func (u *randomUser) addGuestDueToday() m.ID {
 	u.act(m.AcceptBooking{Booking: booking})
 	u.act(m.ConfirmBooking{Booking: booking})
 	return guest
+}
+
+// bookAndMove returns a confirmed booking, each of whose guests has been accepted at another room.
+func (u *randomUser) bookAndMove(guests ...m.ID) m.ID {
+	first := u.book(guests...)
+	u.act(m.ConfirmBooking{Booking: first})
+	for _, guest := range guests {
+		other := u.act(m.RequestBooking{Room: u.addRoom(m.ID{}), Arrivals: []m.ID{guest}, Dates: u.stay(), Instead: first})
+		u.act(m.AcceptBooking{Booking: other})
+	}
+	return first
 }

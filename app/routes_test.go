@@ -32,7 +32,7 @@ var releasedRoutes = map[marketplace.Roles]map[string]string{
 		"welcome?view=asked": "Airport pickup",
 	},
 	marketplace.RoleCoordinator: {
-		"home":                   "This week",
+		"home":                   "Your tasks",
 		"home?tasks=all":         "Back to Home",
 		"home?view=reminders":    "Open reminders",
 		"find":                   "Find a room",

@@ -32,6 +32,8 @@ var whenCrossed = map[string]string{
 	// The lead could not cancel a request that she did not know of, so she is asked to now.
 	"the guest is not coming":         "Lh Hx Hx? - | Lh Hx? | Lh Hx? -",
 	"the guest's duplicate is merged": "l . . . | l . | l . .",
+	// A driver who is asked afterwards may be taking over, so the taxi is needed until they accept.
+	"a hotel or taxi is arranged as well": "l L L? L? | l L? | - - -",
 	// A driver who accepts the old flight has to be asked again, which is the lead's task.
 	"a list delays the flight":                                    "Lh Lh LHP - | Lh LhP? | lh lh -",
 	"the flight is 3 hours later, and the member has no computer": "h h HP - | Lh LhP? | l l -",

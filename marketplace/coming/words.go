@@ -88,7 +88,7 @@ func (p *Plan) StepsForHost(hasLodger bool) (all []Line) {
 		return nil
 	}
 	if p.Stay != nil && p.Stay.IsPaidByFinance() {
-		all = append(all, Line{"To be paid", payment.GiveBankDetails})
+		all = append(all, bankDetails)
 	}
 	if hasLodger && p.State == Confirmed {
 		all = append(all, Line{"Agreement", "Save your lodger agreement from the booking, and sign it with your guest."})
@@ -99,6 +99,11 @@ func (p *Plan) StepsForHost(hasLodger bool) (all []Line) {
 	}
 	return append(all, Line{"If plans change", "Tell the lead if your guest " + what})
 }
+
+// AsksForBankDetails reports whether a step is only needed until the trust has paid the host once.
+func (l Line) AsksForBankDetails() bool { return l == bankDetails }
+
+var bankDetails = Line{"To be paid", payment.GiveBankDetails}
 
 // Travel returns how the guests arrive. Guests who travel together share their lines.
 func (p *Plan) Travel() []Line {

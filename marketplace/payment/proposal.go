@@ -16,7 +16,7 @@ type Proposal struct {
 
 // InBrief returns all that someone has to read before they answer.
 func (p Proposal) InBrief() []Row {
-	return slices.DeleteFunc(slices.Concat(p.Changed, []Row{p.Extra}, p.Payers()), func(r Row) bool { return r == Row{} })
+	return thatApply(slices.Concat(p.Changed, []Row{p.Extra}, p.Payers())...)
 }
 
 // After describes a change to the stay's booking, as if it were agreed on a day.
@@ -59,23 +59,12 @@ func extraRow(was, next Stay, to Reader) Row {
 	if more <= 0 {
 		return Row{}
 	}
-	guest := "from the guest"
-	if next.Terms.ViaTrust {
-		guest += ", through the trust"
-	} else if to == ToHost {
-		guest += ", who pays you directly"
-	}
 	row := Row{Label: "Extra rent", Value: Pounds(more)}
 	before, _ := was.Parts()
 	after, _ := next.Parts()
-	switch trust := after.Rent - before.Rent; {
-	case !next.Recorded(), trust < 0, trust > more:
-	case trust == more:
-		row.Detail = "from the trust"
-	case trust == 0:
-		row.Detail = guest
-	default:
-		row.Detail = "(" + Pounds(trust) + " from the trust and " + Pounds(more-trust) + " " + guest + ")"
+	trust := after.Rent - before.Rent
+	if next.Recorded() && trust >= 0 && trust <= more {
+		row.Detail = next.fromWhom(trust, more-trust, to)
 	}
 	return row
 }

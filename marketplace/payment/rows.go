@@ -34,11 +34,27 @@ type Rows struct {
 	Nights                         marketplace.Range
 	Arrives, Leaves, Rent, Total   Row
 	Trust, Guest, NoPayer, Deposit Row
+
+	divided Row // the total and both its parts, if the trust and the guest each pay some
+}
+
+// AtAGlance returns the dates, the rent and who pays it in as few rows as it can, for a page that has several stays.
+func (r Rows) AtAGlance() []Row {
+	dates := Row{Label: "Dates", Value: dayAndMonth(r.Nights.From) + " to " + dayAndMonth(r.Nights.To)}
+	rows := []Row{dates, r.Trust, r.Guest, r.Deposit}
+	if r.divided != (Row{}) {
+		rows = []Row{dates, r.divided, r.Deposit}
+	} else if r.Trust == (Row{}) && r.Guest == (Row{}) {
+		rows = []Row{dates, r.Total, r.NoPayer, r.Deposit}
+	}
+	return thatApply(rows...)
 }
 
 // Payers returns the rows that say who pays what.
-func (r Rows) Payers() []Row {
-	return slices.DeleteFunc([]Row{r.Trust, r.Guest, r.NoPayer, r.Deposit}, func(row Row) bool { return row == Row{} })
+func (r Rows) Payers() []Row { return thatApply(r.Trust, r.Guest, r.NoPayer, r.Deposit) }
+
+func thatApply(rows ...Row) []Row {
+	return slices.DeleteFunc(rows, func(row Row) bool { return row == Row{} })
 }
 
 // Pounds writes an amount as rows do: "£480" or "£139.50".
@@ -71,6 +87,9 @@ func (s Stay) Rows(to Reader) Rows {
 	}
 	if guest != (Part{}) {
 		r.Guest = s.guestRow(guest, to)
+	}
+	if trust != (Part{}) && guest != (Part{}) {
+		r.divided = Row{Label: "Rent", Value: r.Total.Value, Detail: s.fromWhom(trust.Rent, guest.Rent, to)}
 	}
 	return r
 }
@@ -123,6 +142,23 @@ func (s Stay) totalRow(nights marketplace.Range, to Reader) Row {
 
 func (p Part) row(label string) Row {
 	return Row{Label: label, Value: Pounds(p.Rent), Detail: "for " + plural.Of(p.Nights.Nights(), "night") + " from " + dayAndMonth(p.Nights.From)}
+}
+
+// fromWhom follows an amount, and says who pays it.
+func (s Stay) fromWhom(trust, guest marketplace.Pence, to Reader) string {
+	fromGuest := "from the guest"
+	if s.Terms.ViaTrust {
+		fromGuest += ", through the trust"
+	} else if to == ToHost {
+		fromGuest += ", who pays you directly"
+	}
+	switch {
+	case guest == 0:
+		return "from the trust"
+	case trust == 0:
+		return fromGuest
+	}
+	return "(" + Pounds(trust) + " from the trust and " + Pounds(guest) + " " + fromGuest + ")"
 }
 
 func trustRow(p Part, to Reader) Row {

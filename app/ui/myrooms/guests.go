@@ -150,9 +150,9 @@ func readPay(ctx context.Context, data Data, b marketplace.BookingRow) (payment.
 	return payment.Of(marketplace.PaymentFacts{}, &marketplace.BookingDetail{BookingRow: b}, nil), nil
 }
 
-// termFacts gives a host the dates and money in the words of their emails.
-func termFacts(terms payment.Rows) []parts.Fact {
-	return parts.Terms(slices.Concat([]payment.Row{terms.Arrives, terms.Leaves, terms.Total}, terms.Payers())...)
+// termRows gives a host the dates and money. The booking's page and its dialogs have the terms in full.
+func termRows(terms payment.Rows) fyne.CanvasObject {
+	return parts.Rows(parts.Terms(terms.AtAGlance()...)...)
 }
 
 func (s *hosting) addStays(p *ownpage.Page, m listData) {
@@ -162,6 +162,9 @@ func (s *hosting) addStays(p *ownpage.Page, m listData) {
 		}
 		p.Cover(ownpage.Plan, b.Booking)
 		s.addChange(p, b)
+		if m.money.wasPaidBy(b.GuestOrg) {
+			b.plan.ToDo = slices.DeleteFunc(slices.Clone(b.plan.ToDo), coming.Line.AsksForBankDetails)
+		}
 		switch card, now := s.stayCard(p, b, m.rooms), marketplace.InstantOf(s.desk.Now()); {
 		case b.plan.IsClose(now):
 			p.Soon = append(p.Soon, card)
@@ -187,16 +190,16 @@ func (s *hosting) stayCard(p *ownpage.Page, b stay, rooms []marketplace.RoomRow)
 	if b.State == marketplace.StateAccepted {
 		notes = append(notes, "Waiting for the lead to confirm")
 	}
+	if b.Dates.To < marketplace.DateOf(s.desk.Now()) {
+		notes = append(notes, "Was due to leave on "+ownpage.Day(s.desk.Now(), b.terms.Nights.To))
+	}
 	if b.HasChange && !p.HasTask(b.Booking, marketplace.TaskAnswerChange) {
 		notes = append(notes, "A change has been proposed")
 	}
 	suspended := slices.ContainsFunc(rooms, func(r marketplace.RoomRow) bool { return r.Room == b.Room && r.State == marketplace.RoomSuspended })
 	view := buttonTo(s.desk, xwidget.Quiet, "View booking", ui.ToID(ui.PageBooking, b.Booking))
-	if b.Dates.To < marketplace.DateOf(s.desk.Now()) {
-		b.terms.Leaves.Label = "Was due to leave"
-	}
 	return parts.Card(parts.Head(b.title(s.desk.Now(), suspended), strings.Join(notes, " · "), report, view),
-		ownpage.Warning(b.plan.Changes()...), parts.Rows(termFacts(b.terms)...), parts.Sentences(ownpage.Facts(b.details()...)...))
+		ownpage.Warning(b.plan.Changes()...), termRows(b.terms), parts.Sentences(ownpage.Facts(b.details()...)...))
 }
 
 // title only says that someone is coming or staying while nothing puts that in doubt.

@@ -53,9 +53,31 @@ func TestMoneyToRepayComesFirst(t *testing.T) {
 	repaid := rentpaid.Amounts{
 		{Pence: 400_00, State: rentpaid.Paid, On: on(10, 5)}, {Pence: -70_00, State: rentpaid.Paid, On: on(11, 5), Recovery: true},
 	}
-	page := onHome(t, paid{fake: busy(), rent: repaid}, nil).Content()
-	uitest.Wants(t, page, "last payment from a trust was £400 on 5 October")
-	uitest.Lacks(t, page, "repay")
+	uitest.Lacks(t, onHome(t, paid{fake: busy(), rent: repaid}, nil).Content(), "repay")
+	d := uitest.New(t)
+	d.Put(myrooms.New(d, departed{paid{fake: busy(), rent: repaid}}, taxes))
+	uitest.Wants(t, d.Page(), "last payment from a trust was £400 on 5 October")
+}
+
+func TestHomeAsksForBankDetailsUntilTheGuestsTrustHasPaid(t *testing.T) {
+	data := paid{fake: busy(), plan: coming.Plan{ToDo: []coming.Line{{Label: "To be paid", Value: payment.GiveBankDetails}}}}
+	b := &data.bookings[0]
+	b.State, data.plan.ID = m.StateArrived, b.Booking
+	own := rentpaid.List{Org: b.GuestOrg}
+	for name, c := range map[string]struct {
+		rent rentpaid.Amounts
+		asks bool
+	}{
+		"only sent":        {rentpaid.Amounts{{Pence: 1, State: rentpaid.Sent, List: own}}, true},
+		"another trust":    {rentpaid.Amounts{{Pence: 1, State: rentpaid.Paid, List: rentpaid.List{Org: "other"}}}, true},
+		"paid":             {rentpaid.Amounts{{Pence: 1, State: rentpaid.Paid, List: own}}, false},
+		"payment returned": {rentpaid.Amounts{{Pence: 1, State: rentpaid.Paid, List: own}, {Pence: 1, Missed: true, List: own}}, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			data.rent = c.rent
+			expect.Equal(t, strings.Contains(uitest.Said(onHome(t, data, nil).Content()), "bank details"), c.asks)
+		})
+	}
 }
 
 func TestACardLeavesToATaskWhatTheTaskSays(t *testing.T) {
@@ -109,7 +131,7 @@ func TestAChangesCardSaysWhoWouldPayBeforeSheAnswers(t *testing.T) {
 
 func TestAnUntoldDepartureKeepsItsCardAndIsNotAPastGuest(t *testing.T) {
 	was := coming.AsBooked{Names: []string{"Amara Osei", "Bola Ade"}, Terms: payment.Rows{
-		Leaves: payment.Row{Label: "Leaves", Value: "4 January"}, Trust: payment.Row{Label: "Trust pays", Value: "£280 for 28 nights"},
+		Nights: m.Range{From: on(12, 7), To: on(1, 4)}, Trust: payment.Row{Label: "Trust pays", Value: "£280 for 28 nights"},
 	}}
 	data := paid{fake: busy(), plan: coming.Plan{Untold: &was}}
 	data.unclaimed = nil // opening their fold would start a search

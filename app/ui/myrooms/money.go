@@ -2,7 +2,7 @@ package myrooms
 
 import (
 	"context"
-	"strings"
+	"time"
 
 	"fyne.io/fyne/v2"
 
@@ -33,8 +33,24 @@ func readMoney(ctx context.Context, data Data, host marketplace.ID) (m money, er
 	return m, err
 }
 
-// lastPayment returns the latest day on which a trust paid the host, and how much.
-func (m money) lastPayment() (on marketplace.Date, sum marketplace.Pence) {
+// wasPaidBy reports whether a trust has the host's bank details: it has paid them, and no payment has come back.
+func (m money) wasPaidBy(org string) (paid bool) {
+	for _, a := range m.rent {
+		if a.List.Org != org {
+			continue
+		}
+		if a.Missed {
+			return false
+		}
+		paid = paid || a.State == rentpaid.Paid && !a.Recovery
+	}
+	return paid
+}
+
+// lastPayment says when a trust last paid the host, and how much. It is empty if none has.
+func (m money) lastPayment(now time.Time) string {
+	var on marketplace.Date
+	var sum marketplace.Pence
 	for _, a := range m.rent {
 		switch {
 		case a.State != rentpaid.Paid || a.Recovery || a.On.IsZero():
@@ -44,7 +60,10 @@ func (m money) lastPayment() (on marketplace.Date, sum marketplace.Pence) {
 			sum += a.Pence
 		}
 	}
-	return on, sum
+	if sum <= 0 {
+		return ""
+	}
+	return "Your last payment from a trust was " + payment.Pounds(sum) + " on " + ownpage.Day(now, on) + "."
 }
 
 func (s *hosting) moneyCard(m money) fyne.CanvasObject {
@@ -57,22 +76,19 @@ func (s *hosting) moneyCard(m money) fyne.CanvasObject {
 	}
 	add("Paid by the trust", y.Paid, "")
 	add("With finance", y.Sent, "")
-	add("Not sent yet", y.NotSent, "The trust has not sent this to finance")
-	add("From guests", y.FromGuests, "Settle does not know if they have paid")
+	add("Not sent yet", y.NotSent, "")
+	add("From guests", y.FromGuests, "")
 	add("Reductions", y.Reductions, "To be deducted or repaid")
 	add("No payer recorded", y.NoPayer, "Ask the guest’s lead")
 	add("Other", y.Other, "No record of payment to you")
-	var notes []string
-	if on, sum := m.lastPayment(); sum > 0 {
-		notes = append(notes, "Your last payment from a trust was "+payment.Pounds(sum)+" on "+ownpage.Day(s.desk.Now(), on)+".")
-	}
+	earlier := ""
 	if y.Earlier > 0 {
-		notes = append(notes, payment.Pounds(y.Earlier)+" for nights before 6 April is not marked as paid yet.")
+		earlier = payment.Pounds(y.Earlier) + " for nights before 6 April is not marked as paid yet."
 	}
 	var link fyne.CanvasObject
 	if s.onHome { // My rooms has it in the header
 		link = buttonTo(s.desk, xwidget.Quiet, "Income and tax", taxRoute)
 	}
 	return parts.Card(parts.Head("Your money this tax year", "", link), parts.Sum(facts...),
-		ownpage.Text(xwidget.Caption, strings.Join(notes, " ")))
+		ownpage.Text(xwidget.Caption, earlier))
 }

@@ -59,7 +59,7 @@ func TestARequestOpensTheDialogsOfItsBooking(t *testing.T) {
 	for name, r := range map[string]ui.Route{"among all rooms": all, "in its room": single} {
 		t.Run(name, func(t *testing.T) {
 			d := start(t, busy(), r)
-			uitest.Wants(t, d.Page(), "Amara Osei would like to stay", "Arrives\nMonday 7 December", "Total\n£440\nfor 28 nights", "Who pays", "Ashford and St Peter’s", "Answer by")
+			uitest.Wants(t, d.Page(), "Amara Osei would like to stay", "Dates\n7 December to 4 January", "Total\n£440\nfor 28 nights", "Who pays", "Ashford and St Peter’s", "Answer by")
 			uitest.Press(t, d, "Accept")
 			uitest.Press(t, d, "Decline")
 			page := ui.ToID(ui.PageBooking, marketplace.ID{50})

@@ -133,7 +133,7 @@ func (b *request) card(desk ui.Desk, about string, accept xwidget.ButtonKind) fy
 		others = "Other hosts may also have been asked."
 	}
 	return parts.Card(parts.Head(standing.Guest(b.BookingRow)+" would like to stay", about, deadline),
-		parts.Rows(termFacts(b.terms)...),
+		termRows(b.terms),
 		parts.Sentences(parts.Fact{Label: "Needs", Value: strings.Join(b.Needs.Labels(), ", ")}, parts.Fact{Label: "Lead’s note", Value: b.note}),
 		ownpage.Warning(b.tenancy), ownpage.Text(xwidget.Muted, others),
 		xwidget.Flow(look.Space8, buttonTo(desk, accept, "Accept", page.Set("do", "accept")),
@@ -147,5 +147,5 @@ func (b *request) answeredCard(desk ui.Desk, about string) fyne.CanvasObject {
 	}
 	view := buttonTo(desk, xwidget.Quiet, "View booking", ui.ToID(ui.PageBooking, b.Booking))
 	return parts.Card(parts.Head("Request for "+standing.Guest(b.BookingRow), about, view),
-		parts.Rows(termFacts(b.terms)...), xwidget.NewText(xwidget.Body, waits))
+		termRows(b.terms), xwidget.NewText(xwidget.Body, waits))
 }

@@ -59,7 +59,8 @@ func (s *tax) Content() fyne.CanvasObject {
 func (s *tax) Reload(marketplace.Change) { s.load() }
 
 func (s *tax) load() {
-	read := func(ctx context.Context) (income, error) { return readIncome(ctx, s.data) }
+	host := s.desk.Me().Person
+	read := func(ctx context.Context) (income, error) { return readIncome(ctx, s.data, host) }
 	ui.Load(s.desk.Work(), &s.read, read, func(got income, err error) {
 		if err != nil {
 			s.body.Objects = []fyne.CanvasObject{ui.Failure(err, s.load)}
@@ -75,6 +76,7 @@ func (s *tax) load() {
 type income struct {
 	years  []marketplace.HostYear
 	guests map[marketplace.ID]guestStay
+	money  money
 }
 
 type guestStay struct {
@@ -82,7 +84,10 @@ type guestStay struct {
 	dates marketplace.Range
 }
 
-func readIncome(ctx context.Context, data Data) (got income, err error) {
+func readIncome(ctx context.Context, data Data, host marketplace.ID) (got income, err error) {
+	if got.money, err = readMoney(ctx, data, host); err != nil {
+		return got, err
+	}
 	if got.years, err = data.HostYears(ctx, marketplace.ID{}); err != nil {
 		return got, err
 	}
@@ -148,7 +153,7 @@ func (s *tax) show() {
 	}
 	y := s.years[s.at]
 	s.body.Objects = []fyne.CanvasObject{
-		xwidget.Row(look.Space16, backLink(s.desk), xwidget.Grow(xwidget.NewText(xwidget.Body, "")), s.year),
+		xwidget.Row(look.Space16, backLink(s.desk), xwidget.Grow(xwidget.NewText(xwidget.Body, s.money.lastPayment(s.desk.Now()))), s.year),
 		s.tiles(y), s.limit(y), s.table(y), s.rules(),
 	}
 	s.page.Refresh()

@@ -1,0 +1,147 @@
+package rentpaid_test
+
+import (
+	"testing"
+
+	"settle.example/settle/internal/feature/rentpaid"
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/markettest"
+)
+
+var march, april, may = m.NewDate(2026, 3, 1), m.NewDate(2026, 4, 1), m.NewDate(2026, 5, 1)
+
+// tenNights is some rent for the first 10 nights of a month.
+func tenNights(month m.Date, pence m.Pence, state rentpaid.State) rentpaid.Amount {
+	return rentpaid.Amount{Month: month, Nights: m.Range{From: month, To: month + 10}, Pence: pence, State: state}
+}
+
+func TestWhereATaxYearsRentIs(t *testing.T) {
+	type (
+		earnings = rentpaid.Earnings
+		rent     = rentpaid.Amounts
+		year     = rentpaid.Year
+	)
+	paid, sent, notSent := tenNights(may, 10000, rentpaid.Paid), tenNights(may, 5000, rentpaid.Sent), tenNights(may, 2000, rentpaid.NotSent)
+	less := tenNights(may, -3000, rentpaid.NotSent)
+	untold := less
+	untold.Untold = true
+	aprils, marchs := rent{tenNights(april, 10000, rentpaid.Paid)}, rent{tenNights(march, 700, rentpaid.Sent), tenNights(march, 200, rentpaid.NotSent)}
+	for name, c := range map[string]struct {
+		earnings earnings
+		rent     rent
+		want     year
+	}{
+		"each state":               {earnings{Total: 17000}, rent{paid, sent, notSent}, year{Paid: 10000, Sent: 5000, NotSent: 2000}},
+		"not from a trust":         {earnings{Total: 900, FromGuests: 500, NoPayer: 300}, nil, year{FromGuests: 500, NoPayer: 300, Other: 100}},
+		"reductions":               {earnings{Total: 6000}, rent{paid, less, tenNights(may, -1000, rentpaid.Sent)}, year{Paid: 10000, Reductions: -4000}},
+		"an untold reduction":      {earnings{Total: 10000}, rent{paid, untold}, year{Paid: 10000}},
+		"untold nights, as booked": {earnings{Total: 15000, Untold: true}, rent{paid, notSent}, year{Paid: 10000, NotSent: 5000}},
+		"the year starts on 6th":   {earnings{Total: 5000}, aprils, year{Paid: 5000}},
+		"10p is rounding":          {earnings{Total: 5010}, aprils, year{Paid: 5010}},
+		"11p is not":               {earnings{Total: 4989}, aprils, year{Paid: 5000, Other: -11}},
+		"only April is rounded":    {earnings{Total: 10001}, rent{paid}, year{Paid: 10000, Other: 1}},
+		"last year's is separate":  {earnings{Total: 7000}, append(marchs, sent, notSent), year{Sent: 5000, NotSent: 2000, Earlier: 900}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var got year
+			got.Add(m.Range{From: april + 5, To: april + 370}, c.earnings, c.rent)
+			expect.Equal(t, got, c.want)
+			expect.Equal(t, got.Earned(), c.earnings.Total)
+		})
+	}
+}
+
+func TestWhatAHostReadsOfTheirRent(t *testing.T) {
+	rent := rentpaid.Amounts{
+		{Booking: m.ID{1}, Month: april, Pence: 10000, State: rentpaid.Paid, On: may},
+		{Booking: m.ID{2}, Month: april, Pence: 2000, State: rentpaid.Paid, On: may},
+		{Month: march, Pence: -500, State: rentpaid.Paid, On: may},
+		{Month: april, Pence: -3000, State: rentpaid.Sent, Recovery: true},
+		{Month: may, Pence: 4000, State: rentpaid.Sent, Missed: true},
+		{Month: may, Pence: 1000, State: rentpaid.Sent, On: may + 31},
+		{Month: may, Pence: -700, State: rentpaid.NotSent},
+	}
+	expect.Equal(t, rent.Of(m.ID{2}), rent[1:2])
+	expect.Equal(t, rent.Lines(), []string{
+		"March 2026: a reduction of £5.00, deducted on 1 May 2026.",
+		"April 2026: £120.00 paid on 1 May 2026.",
+		"April 2026: a reduction of £30.00, not recorded as repaid to the trust.",
+		"May 2026: £40.00 not paid yet.",
+		"May 2026: £10.00 sent to finance on 1 June 2026.",
+		"May 2026: a reduction of £7.00, not sent to finance yet.",
+	})
+	expect.Equal(t, rent.Summary(), "A reduction of £7.00 has not been sent to finance. £50.00 has been sent to finance, but is not marked as paid. "+
+		"£115.00 has been paid. £30.00 is to be repaid to the trust, unless that has already been done.")
+	expect.Equal(t, rent[:1].Summary(), "£100.00 has been paid.")
+}
+
+var (
+	sam, uma = rentpaid.Payee{ID: m.ID{1}}, rentpaid.Payee{ID: m.ID{2}}
+
+	held     = rentpaid.Balance{Payee: sam, Sums: rentpaid.Sums{Owed: 10000, ToPay: 10000}, Missed: 10000, LastSent: may, Open: []m.PayeePaid{{Rows: []uint{0}}}}
+	overpaid = rentpaid.Balance{Payee: sam, Sums: rentpaid.Sums{Owed: 5000, Paid: 8000, ToRecover: 3000}, Open: []m.PayeePaid{{Rows: []uint{1}}}}
+	waiting  = rentpaid.Balance{Payee: uma, Sums: rentpaid.Sums{Owed: 2000, ToPay: 2000}}
+
+	months = rentpaid.Months{
+		{First: march, State: rentpaid.Sent, Ended: true, Balances: rentpaid.Balances{overpaid}},
+		{First: april, State: rentpaid.Sent, Ended: true, Unmarked: true, On: may, NotSent: 400, Balances: rentpaid.Balances{waiting, held}},
+		{First: may, State: rentpaid.NotSent, NotSent: 900},
+	}
+)
+
+func TestADebtNeverLowersWhatIsStillToPay(t *testing.T) {
+	expect.Equal(t, []m.Pence{months.NotSent(), months.Sent(), months.Unpaid()}, []m.Pence{1300, 2000, 12400})
+	expect.Equal(t, rentpaid.Balances{overpaid, waiting}.Total().Headline(), "To pay: £20.00. Already paid: £80.00. To recover: £30.00.")
+	expect.Equal(t, months[1].Balances.Total().Owed, 12000)
+	expect.Equal(t, months[1].Balances.Of(sam), held)
+	expect.Equal(t, []bool{months[0].OnlyToRecover(), months[1].OnlyToRecover()}, []bool{true, false})
+	expect.Len(t, months.NeverSent(), 0)
+	for i, want := range []string{"£30.00 to recover", "Sent to finance on 1 May 2026, 1 host not paid", "The month has not ended"} {
+		expect.Equal(t, months[i].Status(), want)
+	}
+	expect.Equal(t, months.YearTotals(), []string{
+		"Financial year 2026/27 (April to March): £133.00 of rent, £0.00 paid.",
+		"Financial year 2025/26 (April to March): £50.00 of rent, £80.00 paid, £30.00 to recover.",
+	})
+}
+
+func TestSettlingTheDifferenceOfAnAccount(t *testing.T) {
+	w, accounts := markettest.NewWorld(t), months.Accounts()
+	expect.Equal(t, len(accounts), 1)
+	account := accounts[sam]
+	expect.Equal(t, account.Net(), "£70.00 to pay")
+	expect.Equal(t, []string{rentpaid.Leaves(-100), rentpaid.Leaves(0)}, []string{"£1.00 to recover", "nothing to pay"})
+	lowered := held
+	lowered.Lowered = 1
+	lead, outsider := w.Join("Ruth Vale", "RA2", m.RoleLead), w.Join("Tom Price", "RXX", m.RoleLead)
+	for name, c := range map[string]struct {
+		by      *markettest.Device
+		account rentpaid.Account
+		on      m.Date
+		want    m.Code
+	}{
+		"another trust's lead": {outsider, account, may, m.NotAllowed},
+		"only a debt":          {lead, months[:1].Accounts()[sam], may, m.Refused},
+		"only held rent":       {lead, months[1:].Accounts()[sam], may, m.Refused},
+		"rent has gone down":   {lead, account.With(may, lowered), may, m.Refused},
+		"before it was sent":   {lead, account, may - 1, m.Invalid},
+		"tomorrow":             {lead, account, w.Today() + 1, m.Invalid},
+	} {
+		_, err := c.by.Try(rentpaid.MarkNet{Account: c.account, Org: "RA2", On: c.on})
+		expect.Equal(t, m.CodeOf(err), c.want, name)
+	}
+	for _, on := range []m.Date{may, w.Today()} {
+		drafts, err := rentpaid.MarkNet{Account: account, Org: "RA2", On: on}.Decide(lead.View())
+		expect.NoError(t, err)
+		expect.Equal(t, drafts, []m.Draft{
+			{Fact: &m.PayeePaid{Org: "RA2", Rows: []uint{1}, On: on}}, {Fact: &m.PayeePaid{Org: "RA2", Rows: []uint{0}, On: on}},
+		})
+	}
+}
+
+func TestOnlyAWholeReferenceFindsAPayee(t *testing.T) {
+	for typed, want := range map[string]string{" h-01AB000000 ": "H-01ab000000", "01ab000000": "", "H-01ab": "", "H-01ab00000g": ""} {
+		expect.Equal(t, rentpaid.ParseReference(typed), want, typed)
+	}
+}

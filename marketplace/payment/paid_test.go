@@ -1,0 +1,299 @@
+package payment_test
+
+import (
+	"testing"
+
+	"settle.example/settle/internal/feature/rentpaid"
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
+)
+
+// A step happens on its own day. The first is on 4 February.
+type (
+	step  func(*trust)
+	steps []step
+)
+
+func (x *trust) after(all ...step) *trust {
+	for _, do := range all {
+		x.AdvanceTo(x.Today() + 1)
+		do(x)
+	}
+	return x
+}
+
+func export(x *trust)         { x.lead.Do(x.month(january).List) }
+func exportFebruary(x *trust) { x.lead.Do(x.month(february).List) }
+func pay(x *trust)            { x.lead.Do(x.month(january).MarkPaid(x.Today())) }
+func undo(x *trust)           { x.lead.Do(x.month(january).MarkPaid(0)) }
+func payOutside(x *trust)     { x.lead.Do(x.month(january).PaidOutside(january, january)) }
+func payAllButSam(x *trust) {
+	x.lead.Do(x.month(january).MarkPaidExcept(x.Today(), nil, x.payee("Sam")))
+}
+func settleSam(x *trust)  { x.lead.Do(x.markSam(x.Today())) }
+func undoSam(x *trust)    { x.lead.Do(x.markSam(0)) }
+func samLoses30(x *trust) { x.lead.Do(m.MarkLeft{Booking: x.sam, On: january + 11}) }
+
+func payOn(day m.Date) step { return func(x *trust) { x.lead.Do(x.month(january).MarkPaid(day)) } }
+
+func settleSamOn(day m.Date) step { return func(x *trust) { x.lead.Do(x.markSam(day)) } }
+
+func (x *trust) markSam(on m.Date) m.Command {
+	month := x.month(january)
+	sam, err := month.FindPayee("sam")
+	expect.NoError(x.t, err)
+	return month.MarkPayee(sam, on)
+}
+
+// onTwoComputers lets a colleague take some steps without hearing of the lead's, which come later.
+func onTwoComputers(colleague, own steps) step {
+	return func(x *trust) {
+		lead, other := x.lead, x.Join("Tom Price", "RA2", m.RoleLead)
+		other.Offline()
+		x.lead = other
+		x.after(colleague...).lead = lead
+		x.after(own...)
+		other.Online()
+	}
+}
+
+func TestWhatIsLeftToPayAHost(t *testing.T) {
+	type pounds struct{ paid, toPay, missed, toRecover m.Pence }
+	const sent, paid, changed = rentpaid.Sent, rentpaid.Paid, rentpaid.Changed
+	for name, c := range map[string]struct {
+		steps steps
+		state rentpaid.State
+		sam   pounds  // on January's next list
+		uma   m.Pence // to pay, in pounds
+	}{
+		"not sent":                       {nil, rentpaid.NotSent, pounds{toPay: 100}, 200},
+		"sent":                           {steps{export}, sent, pounds{toPay: 100}, 200},
+		"paid":                           {steps{export, pay}, paid, pounds{paid: 100}, 0},
+		"payment undone":                 {steps{export, pay, undo}, sent, pounds{toPay: 100}, 200},
+		"paid outside Settle":            {steps{payOutside}, paid, pounds{paid: 100}, 0},
+		"that undone":                    {steps{payOutside, undo}, rentpaid.NotSent, pounds{toPay: 100}, 200},
+		"paid before the others":         {steps{export, settleSam}, sent, pounds{paid: 100}, 200},
+		"left out":                       {steps{export, payAllButSam}, sent, pounds{toPay: 100, missed: 100}, 0},
+		"left out, then paid":            {steps{export, payAllButSam, settleSam}, paid, pounds{paid: 100}, 0},
+		"left out, then on a new list":   {steps{export, payAllButSam, export, pay}, paid, pounds{paid: 100}, 0},
+		"left out of both lists":         {steps{export, payAllButSam, export, payAllButSam}, sent, pounds{toPay: 100, missed: 100}, 0},
+		"only the second payment undone": {steps{export, payAllButSam, export, pay, undo}, sent, pounds{toPay: 100, missed: 100}, 0},
+		"returned":                       {steps{export, pay, undoSam}, sent, pounds{toPay: 100, missed: 100}, 0},
+		"lowered before payment":         {steps{export, samLoses30}, changed, pounds{toPay: 70}, 200},
+		"lowered, exported and paid":     {steps{export, samLoses30, export, pay}, paid, pounds{paid: 70}, 0},
+		"the first list was paid":        {steps{export, samLoses30, export, payOn(february + 3)}, sent, pounds{paid: 100, toRecover: 30}, 0},
+		"lowered after payment":          {steps{export, pay, samLoses30, export}, sent, pounds{paid: 100, toRecover: 30}, 0},
+		"paying a list recovers nothing": {steps{export, pay, samLoses30, export, pay}, sent, pounds{paid: 100, toRecover: 30}, 0},
+		"recovered":                      {steps{export, pay, samLoses30, export, settleSam}, paid, pounds{paid: 70}, 0},
+		"repaid before a list asked":     {steps{export, pay, samLoses30, export, settleSamOn(february + 5)}, paid, pounds{paid: 70}, 0},
+		"paid alone from the first list": {steps{export, samLoses30, export, settleSamOn(february + 3)}, sent, pounds{paid: 100, toRecover: 30}, 200},
+		"recovery undone":                {steps{export, pay, samLoses30, export, settleSam, undoSam}, sent, pounds{paid: 100, toRecover: 30}, 0},
+		"held rent stays on its list":    {steps{export, payAllButSam, samLoses30, exportFebruary}, changed, pounds{toPay: 70, missed: 70}, 0},
+		"a colleague's list was paid":    {steps{onTwoComputers(steps{export, pay}, steps{samLoses30, export})}, changed, pounds{paid: 100, toRecover: 30}, 0},
+		"both lists were paid":           {steps{onTwoComputers(steps{export, pay}, steps{samLoses30, export, pay})}, changed, pounds{paid: 70}, 0},
+		"the host was settled since":     {steps{onTwoComputers(steps{export, pay}, steps{samLoses30, export, settleSam})}, changed, pounds{paid: 70}, 0},
+		"a colleague's was only sent":    {steps{onTwoComputers(steps{export}, steps{samLoses30, export})}, changed, pounds{toPay: 70}, 200},
+	} {
+		t.Run(name, func(t *testing.T) {
+			x := newTrust(t).owingForJanuary().after(c.steps...)
+			month := x.month(january)
+			sam := month.Balances().Of(x.payee("Sam"))
+			expect.Equal(t, []m.Pence{sam.Paid, sam.ToPay, sam.Missed, sam.ToRecover},
+				[]m.Pence{100 * c.sam.paid, 100 * c.sam.toPay, 100 * c.sam.missed, 100 * c.sam.toRecover})
+			expect.Equal(t, month.Balances().Of(x.payee("Uma")).ToPay, 100*c.uma)
+			expect.Equal(t, month.Progress().State, c.state)
+		})
+	}
+}
+
+func TestWhatALeadAndAHostAreToldOfAMonth(t *testing.T) {
+	const sent, paid = "sent to finance on 4 February 2027", "paid on 5 February 2027"
+	withFebruary := func(x *trust) { x.lead.Do(x.month(february).MarkPaidWithEarlier(x.Today())) }
+	for name, c := range map[string]struct {
+		steps  steps
+		status string
+		sam    []string
+	}{
+		"not sent":          {nil, "Not sent to finance yet", []string{"£100.00 not sent to finance yet"}},
+		"sent":              {steps{export}, "Sent to finance on 4 February 2027", []string{"£100.00 " + sent}},
+		"paid":              {steps{export, pay}, "Paid on 5 February 2027", []string{"£100.00 " + paid}},
+		"a corrected date":  {steps{export, pay, payOn(february + 3)}, "Paid on 4 February 2027", []string{"£100.00 paid on 4 February 2027"}},
+		"left out":          {steps{export, payAllButSam}, "1 host not paid", []string{"£100.00 not paid yet"}},
+		"paid late":         {steps{export, payAllButSam, settleSam}, "Paid, most recently on 6 February 2027", []string{"£100.00 paid on 6 February 2027"}},
+		"with a later list": {steps{export, samLoses30, exportFebruary, withFebruary}, "Paid (date not recorded)", []string{"£100.00 paid (date not recorded)", "a reduction of £30.00, not recorded as repaid to the trust"}},
+		"repaid": {
+			steps{export, pay, samLoses30, export, settleSam},
+			"Paid, most recently on 8 February 2027",
+			[]string{"£100.00 " + paid, "a reduction of £30.00, repaid to the trust on 8 February 2027"},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			x := newTrust(t).owingForJanuary().after(c.steps...)
+			expect.Equal(t, x.month(january).Progress().Status(), c.status)
+			books := x.books()
+			lines := books.HostRent(x.hosts["Sam"].Person, []*m.Room{books.Rooms[x.sam], books.Rooms[x.uma]}, m.Merges{}).Lines()
+			expect.Len(t, lines, len(c.sam))
+			for i, want := range c.sam {
+				expect.Equal(t, lines[i], "January 2027: "+want+".")
+			}
+		})
+	}
+}
+
+func TestTheSameListFromTwoComputers(t *testing.T) {
+	for name, c := range map[string]struct {
+		steps            steps
+		twice, paidTwice bool
+	}{
+		"both sent":                  {steps{onTwoComputers(steps{export}, steps{export})}, true, false},
+		"one paid":                   {steps{onTwoComputers(steps{export}, steps{export, pay})}, true, false},
+		"both paid":                  {steps{onTwoComputers(steps{export, pay}, steps{export, pay})}, true, true},
+		"marked after sharing":       {steps{onTwoComputers(steps{export, pay}, steps{export, pay}), pay}, false, false},
+		"both paid outside":          {steps{onTwoComputers(steps{payOutside}, steps{payOutside})}, false, false},
+		"one sent, one paid outside": {steps{onTwoComputers(steps{export}, steps{payOutside})}, true, false},
+		"different totals":           {steps{onTwoComputers(steps{export}, steps{samLoses30, export})}, false, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			month := newTrust(t).owingForJanuary().after(c.steps...).month(january).Progress()
+			expect.Equal(t, []bool{month.Twice, month.PaidTwice}, []bool{c.twice, c.paidTwice})
+		})
+	}
+}
+
+func TestPaymentsThatCannotBeRecorded(t *testing.T) {
+	on := func(day m.Date) func(*trust) m.Command {
+		return func(x *trust) m.Command { return x.month(january).MarkPaid(day) }
+	}
+	for name, c := range map[string]struct {
+		steps   steps
+		command func(*trust) m.Command
+		want    string
+	}{
+		"never exported":               {nil, on(february), "No rent has been exported"},
+		"nothing to undo":              {steps{export}, on(0), "is not marked as paid"},
+		"tomorrow":                     {steps{export}, on(february + 4), "Enter a date between"},
+		"before the month":             {steps{export}, on(january - 1), "Enter a date between"},
+		"a late host's date":           {steps{export, payAllButSam}, on(february + 3), "choose that host"},
+		"a host who is not paid":       {steps{export}, func(x *trust) m.Command { return x.markSam(0) }, "Sam is not marked as paid"},
+		"repaid on the day of payment": {steps{export, pay, samLoses30, export}, func(x *trust) m.Command { return x.markSam(february + 4) }, "sent to finance after"},
+		"outside, once exported":       {steps{export}, func(x *trust) m.Command { return x.month(january).PaidOutside(january, march) }, "Choose a month"},
+		"outside, other months":        {nil, func(x *trust) m.Command { return x.month(january).PaidOutside(february, march) }, "Choose a month"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			x := newTrust(t).owingForJanuary().after(c.steps...)
+			_, err := x.lead.Try(c.command(x))
+			expect.NotEqual(t, err, nil)
+			expect.Contains(t, err.Error(), c.want)
+		})
+	}
+}
+
+func TestHeldRentAndADebtOnAnotherListAreSettledTogether(t *testing.T) {
+	x := newTrust(t)
+	second := x.book("Sam", nights(february, 2), february)
+	x.owingForJanuary().lead.Do(m.MarkArrived{Booking: second, On: february})
+	x.AdvanceTo(march)
+	x.after(export, pay, exportFebruary, func(x *trust) {
+		x.lead.Do(x.month(february).MarkPaidExcept(x.Today(), nil, x.payee("Sam")))
+	}, samLoses30, export)
+	account := x.month(january).Months.Accounts()[x.payee("Sam")]
+	expect.Equal(t, []m.Pence{account.ToPay, account.ToRecover}, []m.Pence{2000, 3000})
+	expect.Equal(t, labels(x.month(january)), []string{"Still owed rent"})
+
+	x.lead.Do(rentpaid.MarkNet{Account: account, Org: "RA2", On: x.Today()})
+	months := x.month(january).Months
+	expect.Equal(t, []m.Pence{months[0].Paid, months[1].Paid, months.Unpaid()}, []m.Pence{27000, 2000, 0})
+}
+
+func labels(month *payment.Month) (all []string) {
+	for _, check := range month.Checks() {
+		all = append(all, check.Label)
+	}
+	return all
+}
+
+func TestFinanceIsWarnedBeforePayingTwice(t *testing.T) {
+	payer := func(terms m.PaymentTerms) step {
+		return func(x *trust) { x.lead.Do(payment.Set{Booking: x.sam, Terms: terms}) }
+	}
+	for name, c := range map[string]struct {
+		steps steps
+		want  []string
+	}{
+		"an ordinary month":        {steps{export}, nil},
+		"a paid month":             {steps{export, pay}, nil},
+		"a missed payment":         {steps{export, payAllButSam}, []string{"Not paid"}},
+		"held rent has gone down":  {steps{export, payAllButSam, samLoses30}, []string{"Rent has gone down"}},
+		"the guest used to pay it": {steps{payer(m.PaymentTerms{Payer: m.PayerGuest}), payer(trustPays(0))}, []string{"Guest may have paid"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			expect.Equal(t, labels(newTrust(t).owingForJanuary().after(c.steps...).month(january)), c.want)
+		})
+	}
+}
+
+func TestAListIsNotExportedWithoutAHiddenStaysNights(t *testing.T) {
+	x := newTrust(t).owingForJanuary()
+	for firstNight, isRefused := range map[m.Date]bool{0: false, february - 1: true, february: false} {
+		books := x.books()
+		books.Hidden = map[m.ID]m.Date{{7}: firstNight}
+		expect.Equal(t, books.List(january).Refusal() != nil, isRefused, firstNight)
+	}
+}
+
+func TestAHiddenStayIsNeitherShownNorAdjusted(t *testing.T) {
+	x := newTrust(t).owingForJanuary().after(export)
+	books := x.books()
+	books.Hidden = map[m.ID]m.Date{x.sam: 0}
+	books.Stays = books.Stays[1:]
+	expect.Equal(t, m.CodeOf(books.List(january).Refusal()), m.Changed)
+	expect.Len(t, books.List(february).Rows, 0)
+	expect.Len(t, books.HostRent(x.hosts["Sam"].Person, []*m.Room{books.Rooms[x.sam]}, m.Merges{}), 0)
+}
+
+func TestAListDeductsHeldRentOnlyIfItHasEnoughToPay(t *testing.T) {
+	for slept, want := range map[int]m.Pence{2: 2000, 3: 0, 4: 1000} {
+		x := newTrust(t)
+		second := x.book("Sam", nights(february, slept), february)
+		x.owingForJanuary().after(export, payAllButSam, samLoses30).lead.Do(m.MarkArrived{Booking: second, On: february})
+		expect.Equal(t, x.month(february).List.Total(), want, slept)
+	}
+}
+
+func TestAMonthIsDueFromTheDayAfterItEnds(t *testing.T) {
+	o := newOffice(t, trustPays(0))
+	o.stay(0, nights(january, 7), 7000)
+	for day, due := range map[m.Date]int{february - 1: 0, february: 1} {
+		o.Today = day
+		months, _ := o.Review()
+		expect.Len(t, months.Due(), due, day)
+	}
+}
+
+func TestAListNeverAdjustsALaterMonth(t *testing.T) {
+	o := newOffice(t, trustPays(0))
+	o.export(february)
+	o.stay(0, nights(february-3, 7), 7000)
+	expect.Equal(t, o.List(january).Total(), 3000)
+}
+
+func TestALeadIsWarnedOfWhatMarkingLeavesOut(t *testing.T) {
+	for name, c := range map[string]struct {
+		steps steps
+		on    m.Date
+		want  string
+	}{
+		"an ordinary payment": {steps{export}, february + 3, ""},
+		"another date":        {steps{export, pay}, february + 3, "changes the date of the payment that was recorded for 5 February"},
+		"the same date":       {steps{export, pay}, february + 4, ""},
+		"a returned payment":  {steps{export, settleSam, undoSam}, february + 5, "Sam has rent that is marked as not paid"},
+	} {
+		month := newTrust(t).owingForJanuary().after(c.steps...).month(january)
+		got := month.MarkPaid(c.on).(rentpaid.Marking).Surprises()
+		expect.Len(t, got, min(len(c.want), 1), name)
+		for _, warning := range got {
+			expect.Contains(t, warning, c.want, name)
+		}
+	}
+}

@@ -1,0 +1,133 @@
+package payment_test
+
+import (
+	"context"
+	"slices"
+	"testing"
+	"time"
+
+	"settle.example/settle/internal/feature/rentpaid"
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/payment"
+)
+
+// trust answers a store's queries from a marketplace in memory. It pays for every night, and rooms cost £10 a night.
+type trust struct {
+	*markettest.World
+	t        *testing.T
+	lead     *markettest.Device
+	hosts    map[string]*markettest.Device
+	sam, uma m.ID // their bookings; see owingForJanuary
+}
+
+func newTrust(t *testing.T) *trust {
+	x := &trust{World: markettest.NewWorld(t), t: t, hosts: map[string]*markettest.Device{}}
+	x.lead = x.Join("Ruth Vale", "RA2", m.RoleLead)
+	x.lead.Do(payment.SetDefault{Org: "RA2", Terms: trustPays(0)})
+	return x
+}
+
+func (x *trust) book(host string, dates m.Range, lands m.Date) m.ID {
+	if x.hosts[host] == nil {
+		x.hosts[host] = x.Join(host, "RA2", m.RoleHost)
+	}
+	room := x.hosts[host].Room(func(c *m.ListRoom) { c.Week = 7000 })
+	guest := x.lead.Arrival(func(c *m.RecordArrival) { c.Facts.At = m.InstantOf(lands.Time().Add(12 * time.Hour)) })
+	return x.lead.Booked(x.hosts[host], room, guest, dates)
+}
+
+// owingForJanuary ends on 3 February. Sam is owed £100 and Uma £200, for nights from 5 January.
+func (x *trust) owingForJanuary() *trust {
+	x.sam, x.uma = x.book("Sam", nights(january+4, 10), january+4), x.book("Uma", nights(january+4, 20), january+4)
+	x.AdvanceTo(february + 2)
+	for _, id := range []m.ID{x.sam, x.uma} {
+		x.lead.Do(m.MarkArrived{Booking: id, On: january + 4})
+		x.lead.Do(m.MarkLeft{Booking: id})
+	}
+	return x
+}
+
+func (x *trust) month(day m.Date) *payment.Month {
+	x.t.Helper()
+	month, err := payment.ReadMonth(x.t.Context(), x, "RA2", day, x.Today())
+	expect.NoError(x.t, err)
+	return month
+}
+
+func (x *trust) payee(host string) rentpaid.Payee { return rentpaid.Payee{ID: x.hosts[host].Person} }
+
+func (x *trust) books() *payment.Books {
+	b := &payment.Books{Orgs: []string{"RA2"}, Today: x.Today(), Rooms: map[m.ID]*m.Room{}, Landings: map[m.ID]m.Instant{}}
+	b.Facts, _ = x.PaymentFacts(x.t.Context(), "RA2")
+	b.Exports, b.Paid, b.Payees = x.entries(m.RentExported{}.Kind()), x.entries(m.RentPaid{}.Kind()), x.entries(m.PayeePaid{}.Kind())
+	for _, id := range x.RoomIDs() {
+		room := x.Room(id)
+		b.Stays = append(b.Stays, m.StaysOf(x.System(), room, b.Today)...)
+		for _, each := range room.Bookings {
+			b.Rooms[each.ID], b.Landings[each.ID] = room, each.FirstLanding(x.lead.View())
+			b.Bookings = append(b.Bookings, payment.Booking{BookingRow: x.row(each.ID), Everyone: each.Facts.People})
+			b.AddOverdue(room, each)
+		}
+	}
+	return b
+}
+
+// entries returns the statements that have reached the lead's computer.
+func (x *trust) entries(kinds ...string) (all []*m.Entry) {
+	for _, w := range x.Written() {
+		if slices.Contains(kinds, w.Entry.Kind) && x.lead.View().Complete(w.Entry.Ref) {
+			all = append(all, w.Entry)
+		}
+	}
+	return all
+}
+
+func (x *trust) row(id m.ID) m.BookingRow {
+	room, err := x.lead.View().RoomOfBooking(id)
+	expect.NoError(x.t, err)
+	b := x.Booking(id)
+	return m.BookingRow{
+		Booking: id, Room: room.ID, Arrival: b.Facts.People[0], GuestOrg: "RA2", Guest: "Bea Lodger",
+		State: b.State, Dates: b.Dates, Week: b.Week, ArrivedOn: b.ArrivedOn, LeftOn: b.LeftOn,
+	}
+}
+
+func (x *trust) PaymentBooks(context.Context, string) (*payment.Books, error) { return x.books(), nil }
+
+func (x *trust) WithView(_ context.Context, read func(m.View) error) error {
+	return read(x.lead.View())
+}
+
+func (x *trust) PaymentFacts(_ context.Context, org string) (m.PaymentFacts, error) {
+	terms := x.entries(m.PaymentDefaultSet{}.Kind(), m.PaymentSet{}.Kind(), m.GuestPayerSet{}.Kind(), m.TermsCarried{}.Kind())
+	return m.PaymentFactsOf(x.System(), x.lead.View().Actor(), terms, org, x.Today()), nil
+}
+
+func (x *trust) Stays(_ context.Context, f m.NightsFilter) ([]m.Stay, error) {
+	return m.SelectStays(x.books().Stays, f, x.System()), nil
+}
+
+func (x *trust) Bookings(_ context.Context, f m.BookingFilter) (all []m.BookingRow, _ error) {
+	for _, b := range x.books().Bookings {
+		if b.Arrival == f.Arrival || b.State.In(f.States...) && b.Dates.Overlaps(m.Range{From: f.From, To: f.To}) {
+			all = append(all, b.BookingRow)
+		}
+	}
+	return all, nil
+}
+
+func (x *trust) BookingDetail(_ context.Context, id m.ID) (m.BookingDetail, error) {
+	return m.BookingDetail{BookingRow: x.row(id), Fold: *x.Booking(id)}, nil
+}
+
+func (x *trust) RoomDetail(_ context.Context, id m.ID) (m.RoomDetail, error) {
+	detail := m.RoomDetail{Room: *x.Room(id)}
+	for name, host := range x.hosts {
+		if host.Person == detail.Facts.Host {
+			detail.HostName = name
+		}
+	}
+	return detail, nil
+}

@@ -1,0 +1,97 @@
+package today_test
+
+import (
+	"fmt"
+	"testing"
+
+	"settle.example/settle/internal/feature/catchup"
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/today"
+)
+
+// awaitCall adds a guest whose first call was due some days ago, and who is booked for 10 more nights.
+func (h *home) awaitCall(guest m.ID, daysAgo m.Date) *m.Journey {
+	j, call := h.listJourney(guest, -int(daysAgo)-1), lateStep(catchup.First, "Phone them")
+	call.Due, call.Chased = friday-daysAgo, friday-daysAgo
+	j.Followed, j.HostedUntil, j.Steps = true, friday+10, []m.PlannedStep{call}
+	return j
+}
+
+func TestAGuestStaysOnHomeUntilSomeoneHearsFromThem(t *testing.T) {
+	const unheard, call = "Nobody has heard from Ada", "Ada … never Nobody has heard"
+	due := func(daysAgo m.Date, edit func(*m.Journey)) func(*home) {
+		return func(h *home) { edit(h.awaitCall(h.ada, daysAgo)) }
+	}
+	silent := func(*m.Journey) {}
+	gone := func(j *m.Journey) { j.HostedUntil = friday - 15 }
+	colleagues := func(j *m.Journey) { j.Steps[0].Turn = otherID }
+	checkHome(t, func(h *home) { h.query.Current = true }, homeCases{
+		{"14 days late", due(14, silent), call},
+		{"15 days late", due(15, silent), unheard},
+		{"heard from", due(15, func(j *m.Journey) { j.Heard = friday - 15 }), nothing},
+		{"the stay ended 14 days ago", due(40, func(j *m.Journey) { j.HostedUntil = friday - 14 }), unheard},
+		{"it ended 15 days ago", due(40, gone), nothing},
+		{"after an unanswered call", due(40, func(j *m.Journey) { gone(j); j.Tries.Count = 1 }), unheard},
+		{"another lead's guest, in their turn", func(h *home) {
+			h.reader = h.sam
+			colleagues(h.awaitCall(h.ada, 15))
+		}, nothing},
+		{"a colleague's call today", due(0, colleagues), nothing},
+		{"a colleague's call yesterday", due(1, colleagues), call},
+	})
+}
+
+func TestOnlyBadNewsMakesALateCallUrgent(t *testing.T) {
+	tried := func(daysAgo m.Date, until m.Date) func(*home) {
+		return func(h *home) {
+			j := h.awaitCall(h.ada, daysAgo)
+			j.Tries.Count, j.HostedUntil = 1, until
+		}
+	}
+	checkHome(t, func(h *home) { h.query.Urgent = true }, homeCases{
+		{"only silence", func(h *home) { h.awaitCall(h.ada, 15) }, nothing},
+		{"a recent unanswered call", tried(14, friday), nothing},
+		{"an old one", tried(15, friday), "Nobody has heard from Ada"},
+		{"long after the stay", tried(40, friday-15), nothing},
+	})
+}
+
+func TestUnheardGuestsShareOneLine(t *testing.T) {
+	summary := func(h *home) (text string) {
+		for _, l := range today.AgendaOf(h, &h.Rows, today.Query{Summary: true, Brief: true}).Lines {
+			text += fmt.Sprintf("%s: %d", l.Title, l.Count)
+			if l.Only != nil {
+				text += ", opens " + l.Only.Title
+			}
+			text += "\n"
+		}
+		return text
+	}
+	urgent := func(j *m.Journey) { j.Tries.Count = 2 }
+	checkText(t, summary, asIs, homeCases{
+		{"one", func(h *home) { h.awaitCall(h.ada, 20) }, "Nobody has heard from 1 guest: 1, opens Nobody has heard from Ada"},
+		{"two", func(h *home) { h.awaitCall(h.ada, 20); h.awaitCall(otherID, 30) }, "Nobody has heard from 2 guests: 2 … never opens"},
+		{"one is named above", func(h *home) {
+			urgent(h.awaitCall(otherID, 30))
+			h.awaitCall(h.ada, 20)
+		}, "2 guests (including 1 named above): 2, opens Nobody has heard from Ada"},
+		{"all are named above", func(h *home) { urgent(h.awaitCall(h.ada, 20)) }, nothing},
+		{"recent calls are named", func(h *home) { h.awaitCall(h.ada, 9); h.awaitCall(otherID, 10) }, "Ada … Bea … never Nobody has heard"},
+	})
+}
+
+func TestAGuestWhoHadNotMovedInMayBeMissing(t *testing.T) {
+	for said, isUrgent := range map[m.Date]bool{friday - 7: false, friday - 6: true} { // they landed 6 days ago
+		h := newHome(t)
+		bed := m.JourneyBed{PlannedBed: m.PlannedBed{Booking: someID, State: m.StateConfirmed, Dates: m.Range{From: friday - 6, To: friday + 10}}}
+		j, err := m.JourneyOf(m.JourneyInput{System: h.w.System(), Now: morning, Arrival: h.w.Arrival(h.ada), Beds: []m.JourneyBed{bed}})
+		expect.NoError(t, err)
+		awaited := h.awaitCall(h.ada, 5)
+		j.Lands, j.Steps, j.Begun, j.Leads = awaited.Lands, awaited.Steps, true, true
+		h.Journeys = []taskrows.Journey{{Journey: &j, InCare: true}}
+		h.NotMovedIn, h.query.Urgent = map[m.NotMovedIn]m.Date{{Org: "RXX", Booking: someID}: said}, true
+		expect.Equal(t, len(h.agenda().Tasks) > 0, isUrgent, said)
+	}
+}

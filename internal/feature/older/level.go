@@ -18,8 +18,9 @@ const (
 	release7  Level = 7
 	release8  Level = 8
 	release9  Level = 9
+	release10 Level = 10
 
-	current = release9
+	current = release10
 )
 
 // keepsAwayMark is the text of a DeviceUpdated from 0.4.0 or later. Version 0.3.0 writes one, with no text.

@@ -216,7 +216,7 @@ func (c ChangeRoom) Decide(v View) ([]Draft, error) {
 		return nil, Errorf(Refused, "A published room must meet all the listing conditions. "+
 			"Pause the listing first, or add these details: %s.", facts.Guards.missingWords()).On("guards")
 	}
-	text := standing
+	text := maps.Clone(standing)
 	if c.Words != nil {
 		if text, err = c.Words.text(); err != nil {
 			return nil, err
@@ -225,6 +225,7 @@ func (c ChangeRoom) Decide(v View) ([]Draft, error) {
 		return nil, Errorf(Refused, "The room’s title is not available on this computer. "+
 			"Enter the title and description again to save your change.").On("title")
 	}
+	text[FieldTitle] = retitled(text[FieldTitle], r.Facts.Bathroom, facts.Bathroom)
 	var contact, safety map[Field]string
 	if c.Contact != nil {
 		if contact, err = c.Contact.fields(); err != nil {

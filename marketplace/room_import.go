@@ -219,7 +219,8 @@ func (c ImportRoom) fillAnswers(v View, r *Room, change *ChangeRoom) error {
 	declared.Premises = cmp.Or(declared.Premises, c.Declared.Premises)
 	declared.Consents = declared.Consents || c.Declared.Consents && r.Facts.Pending
 	change.Declared = &declared
-	if !r.Facts.Pending && !c.Renew || c.Checks == (RoomSafety{}) && !c.Declared.Consents {
+	consents := c.Declared.Consents || declared.Consents && r.Owner.IsZero() && !c.Owner.IsZero() // given before it had a host
+	if !r.Facts.Pending && !c.Renew || c.Checks == (RoomSafety{}) && !consents {
 		return nil
 	}
 	was, err := r.safetyAnswers(v)
@@ -229,7 +230,7 @@ func (c ImportRoom) fillAnswers(v View, r *Room, change *ChangeRoom) error {
 			*date = max(*date, *row.dates()[i])
 		}
 	}
-	if c.Declared.Consents && !cmp.Or(c.Owner, r.Owner).IsZero() {
+	if consents && !cmp.Or(c.Owner, r.Owner).IsZero() {
 		is.VouchedBy = cmp.Or(was.VouchedBy, VouchedByTrust)
 	}
 	filled := is != was
@@ -352,7 +353,7 @@ func (f *RoomFacts) title(number string) string {
 	case f.Supply == SupplyTrust:
 		what = "Trust-owned room" + number
 	case f.Bathroom == BathroomPrivate:
-		what += " with its own bathroom"
+		what += ownBathroom
 	}
 	if f.Outcode == "" {
 		return what

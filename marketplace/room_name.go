@@ -17,6 +17,17 @@ func RoomName(title, host string) string {
 // generatedTitle matches the titles that imports and offers have stored for rooms in homes.
 var generatedTitle = regexp.MustCompile(`^(Room( \S+)?( with its own bathroom)?, [A-Z]+\d\w?$|Spare room in \p{Lu})`)
 
+// ownBathroom is the only claim that a generated title makes about a room in a home.
+const ownBathroom = " with its own bathroom"
+
+// retitled drops that claim when it stops being true. A title that someone wrote is unchanged.
+func retitled(title string, was, is Bathroom) string {
+	if was != BathroomPrivate || is == was || !generatedTitle.MatchString(title) {
+		return title
+	}
+	return strings.Replace(title, ownBathroom+",", ",", 1)
+}
+
 // RoomWithOutcode adds the first part of the postcode to a room's name, unless the name ends with it.
 func RoomWithOutcode(name, outcode string) string {
 	if outcode == "" || strings.HasSuffix(name, " "+outcode) {

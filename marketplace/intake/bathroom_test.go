@@ -61,11 +61,12 @@ func TestImportingAgainClearsAMisreadBathroom(t *testing.T) {
 	w.bring("rooms", "a.csv", misread)
 	for cells, want := range map[string]string{
 		"Single,Down the hall": cleared, "Single,No en suite": cleared, "Single,Unknown": cleared, "Single downstairs,": cleared,
-		"Single,": kept, "Single,1 bath": kept, "Single en-suite,Unknown": kept,
+		"Single,Shared": "shared: Room, GU2",
+		"Single,":       kept, "Single,1 bath": kept, "Single en-suite,Unknown": kept,
 	} {
 		w.bring("rooms", "a.csv", list(cells))
 		expect.Equal(t, state(w), want, cells)
-		if want == cleared {
+		if want != kept {
 			expect.Equal(t, w.preview("rooms", list(cells)).Unchanged, 1, cells)
 			w.undo()
 		}
@@ -75,9 +76,10 @@ func TestImportingAgainClearsAMisreadBathroom(t *testing.T) {
 	expect.Equal(t, state(w), kept, "another list knows better")
 
 	edit(w, m.BathroomShared)
+	expect.Equal(t, state(w), "shared: Room, GU2")
 	edit(w, m.BathroomPrivate)
 	expect.Contains(t, w.bring("rooms", "a.csv", list("Single,Down the hall")), "kept the current bathroom")
-	expect.Equal(t, state(w), kept, "a person chose it")
+	expect.Equal(t, state(w), "private: Room, GU2", "a person chose it")
 
 	w = newTrust(t)
 	w.bringAsBefore("rooms", misread)

@@ -357,6 +357,9 @@ func (l *hostList) recognise(c marketplace.ImportRoom, row listedRoom, email str
 			return theirs(r) && r.Outcode == c.Facts.Outcode &&
 				(c.Words.Title == "" && slices.Contains(formerRefs, r.Ref) || slices.Contains(formerTitles, r.Title))
 		},
+		func(r marketplace.RoomRow) bool { // it has been given a title, perhaps to tell it from a second room
+			return theirs(r) && r.Outcode == c.Facts.Outcode && c.Words.Title == "" && !otherNumber(r) && l.wasListedAs(r.Room, r.Outcode, c.Title())
+		},
 		func(r marketplace.RoomRow) bool {
 			return theirs(r) && r.Outcode == c.Facts.Outcode && (c.Words.Title == "" || !r.Host.IsZero()) && !otherNumber(r)
 		},

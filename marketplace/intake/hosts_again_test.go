@@ -107,3 +107,21 @@ func TestLapsedRoomsAreSaidToBeHidden(t *testing.T) {
 	w.now = w.now.AddDate(0, 7, 0)
 	expect.Contains(t, must(m.HiddenRooms(t.Context(), w.here.Rooms))(w), "rooms are hidden")
 }
+
+func TestAnUntitledRowFindsTheRoomThatItAdded(t *testing.T) {
+	row := func(rent int, title string) string {
+		return fmt.Sprintf("Fay Green,fay@example.org,07700 900106,6 Bay Road,GU2 7XX,%d,%s\n", rent, title)
+	}
+	for _, second := range []string{"Attic", "Small room"} { // whichever way the rooms are sorted
+		w := newTrust(t)
+		w.bring("hosts", "hosts.csv", hostHeadings+row(80, ""))
+		first := must(w.here.RoomDetail(t.Context(), w.rooms()[0].Room))(w)
+		w.do(m.ChangeRoom{Room: first.ID, Facts: first.Facts, Words: &m.RoomWords{Title: "Front room"}})
+		w.bring("hosts", "new.csv", hostHeadings+row(80, "Front room")+row(70, second))
+		rents := w.rentsByRoom()
+		expect.Len(t, w.rooms(), 2)
+
+		w.bring("hosts", "old.csv", hostHeadings+row(80, ""))
+		expect.Equal(t, w.rentsByRoom(), rents, second)
+	}
+}

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/intake"
 )
 
@@ -55,4 +56,16 @@ func TestAVolunteersLimitIsNotHowManyARoomSleeps(t *testing.T) {
 			"\nNora Field,nora@example.org,A spare room;Buddy,3,GU2 7XX,90,2")
 		expect.Equal(t, must(w.here.RoomDetail(t.Context(), w.rooms()[0].Room))(w).Facts.Guests, want)
 	}
+}
+
+func TestPermissionToLetCountsOnceTheHostIsLinked(t *testing.T) {
+	const row = "Fay Green,fay@example.org,07700 900106,6 Bay Road,GU2 7XX,80,"
+	w := newTrust(t)
+	w.all = map[string]string{intake.AskPermission: "yes"}
+	w.bring("rooms", "a.csv", hostHeadings+row)
+	w.all = nil
+	w.bring("hosts", "a.csv", hostHeadings+row)
+	room := must(w.here.RoomDetail(t.Context(), w.rooms()[0].Room))(w)
+	expect.Equal(t, room.Owner, w.member("Fay Green"))
+	expect.Equal(t, room.Facts.Guards&m.Vouched, m.Vouched)
 }

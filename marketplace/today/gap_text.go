@@ -353,9 +353,9 @@ func (r *reader) describePickupGap(t *text, a *marketplace.ArrivalRow, g marketp
 
 func phoneTheTaxi(a *marketplace.ArrivalRow) string {
 	if a.Personal.MakesOwnWay() {
-		return "Check that they can still make their own way. Then mark the pickup as arranged."
+		return "Check that they can still make their own way. Then record the pickup again."
 	}
-	return "Phone " + whoCollects(a) + " with the new flight. Then mark the pickup as arranged."
+	return "Phone " + whoCollects(a) + " with the new flight. Then record the pickup again."
 }
 
 // whoCollects names the taxi firm or colleague, with their number.

@@ -92,10 +92,6 @@ func (r *Row) Room(id marketplace.ID, c *marketplace.ImportRoom, hasMaximum bool
 	r.keep(t, &c.Words, words)
 	c.Week, c.Address, stored.Title = rent.Week, address.Address, words.Title
 	c.DoubtsBathroom = c.DoubtsBathroom && r.madePrivate(t["Bathroom"], &room.Facts)
-	if was := (marketplace.ImportRoom{Facts: room.Facts, Number: c.Number}); c.DoubtsBathroom && words.Title == was.Title() {
-		was.Facts.Bathroom = marketplace.BathroomUnknown // a generated title says "with its own bathroom"
-		words.Title = was.Title()
-	}
 	c.Words.Title = cmp.Or(c.Words.Title, words.Title)
 	c.Words.Description = r.prose(t["Description"], c.Words.Description, words.Description, "description", marketplace.MaxProse)
 	c.Words.HouseRules = r.prose(t["HouseRules"], c.Words.HouseRules, words.HouseRules, "house rules", marketplace.MaxProse)

@@ -13,7 +13,7 @@ import (
 	"settle.example/settle/marketplace/today"
 )
 
-func TestTheRecoveryFileStaysOutOfSyncedFolders(t *testing.T) {
+func TestTheRecoveryFileStaysOutOfSyncedAndHomeFolders(t *testing.T) {
 	d, source := alone(t)
 	shortcut := filepath.Join(t.TempDir(), "OneDrive - NHS", "Recruitment - General")
 	expect.NoError(t, os.MkdirAll(shortcut, 0o700))
@@ -33,6 +33,12 @@ func TestTheRecoveryFileStaysOutOfSyncedFolders(t *testing.T) {
 	expect.Equal(t, d.Dialogs[0].Closed, false)
 	uitest.Wants(t, d.Dialogs[0].Content, "anyone in the team", "Print the file instead", "Open file to print")
 	expect.Contains(t, firstStepsOf(t, source), string(today.StepRecovery))
+
+	home := t.TempDir()
+	t.Setenv("HOME", home)
+	t.Setenv("USERPROFILE", home)
+	moveTo(home)
+	uitest.Wants(t, d.Dialogs[0].Content, "would be lost with it", "Print the file instead")
 
 	moveTo(t.TempDir())
 	expect.Equal(t, d.Dialogs[0].Closed, true)

@@ -2,6 +2,7 @@ package ui
 
 import (
 	"context"
+	"os"
 
 	"fyne.io/fyne/v2"
 
@@ -77,9 +78,13 @@ func recoveryButtons(w fyne.Window, work *Work, s location.Settings, file string
 		}))
 }
 
-// moveRecovery also refuses every synced folder. settlectl only warns of those, so that scripts keep working.
+// moveRecovery also refuses every synced folder, and the user's own. settlectl allows those, so that scripts keep working.
 func moveRecovery(ctx context.Context, s location.Settings, file, folder string) (string, error) {
-	if risk := synced.RecoveryRisk(folder); risk != "" {
+	risk := synced.RecoveryRisk(folder)
+	if home, err := os.UserHomeDir(); risk == "" && err == nil && location.Within(folder, home) {
+		risk = "This folder is on this computer, so the recovery file would be lost with it."
+	}
+	if risk != "" {
 		return "", marketplace.Errorf(marketplace.Refused, "%s Print the file instead, or choose a USB stick.", risk)
 	}
 	return location.MoveRecovery(ctx, s, file, folder)

@@ -51,7 +51,7 @@ func newStay(t *testing.T, daysAfterLanding int) *stay {
 		Personal: m.Personal{Given: "Ada", Family: "Alder", Phone: "07700 900052"},
 	}).Began[0]
 	s.Do(s.lead, m.NameTeam{Arrival: s.ada, Role: m.TeamPastoral, Name: "Pat Example"})
-	s.book()
+	s.booking = s.book(s.host, m.RequestBooking{Dates: s.nights})
 	for _, offer := range []m.OfferFacts{{Kind: m.OfferPickup, Airports: []string{"LHR"}, Capacity: 1}, {Kind: m.OfferBuddy, Capacity: 1}} {
 		ask := m.AskVolunteer{Offer: s.Do(s.volunteer, m.MakeOffer{Facts: offer}).Began[0], Arrival: s.ada}
 		s.Do(s.volunteer, m.AcceptPairing{Pairing: s.Do(s.lead, ask).Began[0]})
@@ -60,10 +60,10 @@ func newStay(t *testing.T, daysAfterLanding int) *stay {
 	return s
 }
 
-func (s *stay) book() {
-	home := s.Do(s.host, m.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"}).Began[0]
+func (s *stay) book(host *storetest.Computer, request m.RequestBooking) m.ID {
+	home := s.Do(host, m.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"}).Began[0]
 	checked := m.DateOf(s.Now) - 5
-	room := s.Do(s.host, m.ListRoom{
+	room := s.Do(host, m.ListRoom{
 		Facts: m.RoomFacts{
 			Home: home, Outcode: "GU2", Cell: m.Cell{Lat: 5124, Lon: -60}, Area: "Guildford", Shared: m.SharedYes,
 			Included: m.IncludesBills, Guests: 1, Household: m.Household{Adults: 2}, Guards: m.Furnished,
@@ -71,9 +71,11 @@ func (s *stay) book() {
 		Words: m.RoomWords{Title: "Attic"}, Week: 9800, Live: true,
 		Safety: m.RoomSafety{VouchedBy: "Ward manager", Gas: checked, SmokeAlarm: checked, COAlarm: checked, Electrical: checked},
 	}).Began[0]
-	s.booking = s.Do(s.lead, m.RequestBooking{Room: room, Arrivals: []m.ID{s.ada}, Dates: s.nights}).Began[0]
-	s.Do(s.host, m.AcceptBooking{Booking: s.booking})
-	s.Do(s.lead, m.ConfirmBooking{Booking: s.booking})
+	request.Room, request.Arrivals = room, []m.ID{s.ada}
+	booking := s.Do(s.lead, request).Began[0]
+	s.Do(host, m.AcceptBooking{Booking: booking})
+	s.Do(s.lead, m.ConfirmBooking{Booking: booking, KeepOthers: true})
+	return booking
 }
 
 func (s *stay) open(as *storetest.Computer, step string) fyne.CanvasObject {
@@ -169,6 +171,20 @@ func TestAGuestWhoHasNotMovedInKeepsTheirCall(t *testing.T) {
 	rent, err := asplanned.CheckRent(t.Context(), s.lead, []rentpaid.Addition{{Lodging: rentpaid.Lodging{Booking: s.booking}}})
 	expect.NoError(t, err)
 	expect.Contains(t, rent[0].Doubt, "They had not moved in by "+(s.nights.From+2).Long())
+}
+
+func TestAGuestWhoHasYetToMoveIsAskedAboutTheHomeThatSheIsIn(t *testing.T) {
+	s := newStay(t, 2)
+	s.Do(s.lead, m.MarkArrived{Booking: s.booking, On: s.nights.From})
+	hilda := s.Invite(s.lead, m.InvitePerson{Name: "Hilda Brook", Org: "RA2", Roles: m.RoleHost})
+	s.book(hilda, m.RequestBooking{Dates: m.Range{From: s.nights.From + 2, To: s.nights.To}, Instead: s.booking, ShortNotice: true})
+
+	form := s.open(s.lead, catchup.First)
+	uitest.Wants(t, form, "Do they feel safe staying with Beth Carver?")
+	uitest.Lacks(t, form, "Hilda")
+	s.answer("feel safe", "No")
+	s.save()
+	expect.Contains(t, s.home(), "Safety incident about Beth Carver")
 }
 
 func TestOneLateCallRecordsAWholeStay(t *testing.T) {

@@ -198,9 +198,13 @@ func (f *form) askFeelings() {
 	if !f.call.Feelings {
 		return
 	}
-	feelSafe, how := "Do they feel safe there?", "How is the stay going?"
+	where := "in “" + f.booking().RoomTitle + "”"
+	if host := f.booking().HostName; host != "" {
+		where = "with " + host
+	}
+	feelSafe, how := "Do they feel safe staying "+where+"?", "How is the stay going?"
 	if stay := f.call.Stay; !stay.LeftOn.IsZero() || stay.Dates.To < f.call.Journey.Today {
-		feelSafe, how = "Did they feel safe staying with "+cmp.Or(f.booking().HostName, "their host")+"?", "How did the stay go?"
+		feelSafe, how = "Did they feel safe staying "+where+"?", "How did the stay go?"
 	}
 	safe := ask(f, feelSafe, "", yesOrNo...)
 	safe.warn(marketplace.WishNo, "This opens a safety incident and stops placements with the host. "+

@@ -100,7 +100,9 @@ func (c *Call) findStay() {
 	for _, b := range c.Journey.Beds() {
 		isDue := b.State == marketplace.StateConfirmed && b.Dates.From <= today
 		endedBeforeLanding := b.Dates.To <= marketplace.NightOf(c.Journey.Lands)
-		if isDue && !endedBeforeLanding || !b.ArrivedOn.IsZero() {
+		// Until a move is recorded, "not safe" must stop the host whose home they are in, not their way out.
+		awaitsMove := c.Stay.State == marketplace.StateArrived && c.Stay.Room != b.Room && c.Stay.Dates.To > today
+		if isDue && !endedBeforeLanding && !awaitsMove || !b.ArrivedOn.IsZero() {
 			c.Stay = b
 		}
 	}

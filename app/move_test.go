@@ -121,3 +121,15 @@ func TestAMoveThatBeginsOnHomeEndsThere(t *testing.T) {
 	expect.Equal(t, p.states(next), []m.BookingState{m.StateMoved, m.StateArrived})
 	uitest.Wants(t, p.window.Content(), "Good morning, Lea")
 }
+
+func TestALateMoveShowsTheNightsThatItWillSave(t *testing.T) {
+	p := newUnrecordedStay(t, buildSettlectl(t))
+	p.do(m.MarkArrived{Booking: p.booking, On: placingNights.From})
+	next := p.nextRoom()
+	p.do(m.ConfirmBooking{Booking: next})
+	p.reopenOn(restOfStay.From + 2)
+	p.open(ui.ToID(ui.PageBooking, next), fyne.NewSize(1280, 800))
+	p.press("Move guest")
+	p.idle()
+	uitest.Wants(t, p.window.Canvas().Overlays().Top(), (restOfStay.From+2).Short()+" to "+restOfStay.To.Short())
+}

@@ -24,12 +24,16 @@ var restOfStay = m.Range{From: placingNights.From + 17, To: placingNights.To}
 func newUnrecordedStay(t *testing.T, program string) *placing {
 	p := newPlacing(t, program)
 	p.bookFirst()
-	expect.NoError(t, p.store.Close())
-	p.o.Now = placingNow.AddDate(0, 0, int(restOfStay.From-m.DateOf(placingNow)))
-	store, err := setup.Open(t.Context(), p.dir, setup.Options(p.o.Now, ""))
-	expect.NoError(t, err)
-	p.store, p.outside = store, store
+	p.reopenOn(restOfStay.From)
 	return p
+}
+
+func (p *placing) reopenOn(day m.Date) {
+	expect.NoError(p.t, p.store.Close())
+	p.o.Now = placingNow.AddDate(0, 0, int(day-m.DateOf(placingNow)))
+	store, err := setup.Open(p.t.Context(), p.dir, setup.Options(p.o.Now, ""))
+	expect.NoError(p.t, err)
+	p.store, p.outside = store, store
 }
 
 func (p *placing) nextRoom() m.ID {

@@ -159,11 +159,18 @@ func (f *moveForm) whoSees() string {
 func (f *moveForm) update() {
 	f.question.SetError("")
 	f.on.Hidden = !f.isStaying() || f.answer.Value() != hasMoved
-	rows := f.s.rows()
-	facts := []parts.Fact{{Label: "New stay", Value: rows.Nights.From.Short() + " to " + rows.Nights.To.Short(), Detail: rows.Total.Value}}
-	if day, err := f.day.Value(); err == nil && f.isStaying() && f.old.People == f.s.b.People {
-		facts = slices.Insert(facts, 0, f.oldStay(ui.DateOf(day)))
+	stay, next, moved := f.s.stay(), f.s.b.Fold, ui.DateIn(f.day)
+	var facts []parts.Fact
+	if !moved.IsZero() && f.isStaying() {
+		if f.old.People == f.s.b.People {
+			facts = append(facts, f.oldStay(moved))
+		}
+		if next.Dates.From < moved && moved < next.Dates.To { // the rent starts when they move in
+			stay = stay.Corrected(&next, marketplace.Range{From: moved, To: next.Dates.To}, nil)
+		}
 	}
+	rows := stay.Rows(f.s.reader())
+	facts = append(facts, parts.Fact{Label: "New stay", Value: rows.Nights.From.Short() + " to " + rows.Nights.To.Short(), Detail: rows.Total.Value})
 	for _, row := range rows.Payers() {
 		facts = append(facts, f.s.payerFact(rows, row))
 	}

@@ -146,6 +146,9 @@ func (s *screen) alternative(h marketplace.RoomHit, guest bool) fyne.CanvasObjec
 	total := marketplace.Rent(h.Week, s.remainingStay().Dates.Nights())
 	words := xwidget.VBox(2, xwidget.Row(0, xwidget.NewLink(h.Title, func() { s.desk.Go(s.remainingStay().On(ui.ToID(ui.PageRoom, h.Room))) })),
 		xwidget.NewText(xwidget.Muted, detail), paragraph(h.Week.Week()+", "+total.String()+" in total"))
+	if h.HostName != "" && h.HostName == s.b.HostName {
+		words.Add(xwidget.Row(0, xwidget.NewTag(look.Warning, "Same host")))
+	}
 	fittags.AddTo(words, h.Findings)
 	if h.Warning != "" {
 		words.Add(xwidget.NewBanner(xwidget.BannerWarning, "", h.Warning))

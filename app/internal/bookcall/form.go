@@ -92,7 +92,7 @@ func (f *stayForm) chosen(o xwidget.Option) {
 		return
 	}
 	for _, a := range f.s.choices {
-		if need := listing.For(a); a.Arrival.String() == o.Value && need.Whole() {
+		if need := listing.StillNeeded(a, f.s.desk.Now()); a.Arrival.String() == o.Value && need.Whole() {
 			f.dates.SetValue(need.Dates.From.Time(), need.Dates.To.Time())
 		}
 	}

@@ -19,9 +19,7 @@ func (s *booking) openPrivateCall(source phonecall.Source) {
 	c := newCall(s.desk, source, s.host.Who())
 	nights := s.stay.Dates
 	if !nights.Valid() {
-		nights = listing.For(*s.arrival).Dates
-		nights.From = max(nights.From, s.today())
-		nights.To = max(nights.To, nights.From+1)
+		nights = listing.StillNeeded(*s.arrival, s.desk.Now()).Dates
 	}
 	arrange := marketplace.Way{Do: marketplace.Arrange{Arrival: s.arrival.Arrival, Gap: marketplace.GapBed, Nights: nights}}
 	arranged := xwidget.NewButton(xwidget.Primary, "Mark as arranged", func() {

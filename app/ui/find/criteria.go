@@ -2,6 +2,7 @@ package find
 
 import (
 	"strconv"
+	"time"
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
@@ -83,12 +84,12 @@ func numberOr(n int64) string {
 func noted(r ui.Route) bool { return r.Get("within") != "" }
 
 // presetFrom returns the criteria for an arrival. The route's stay overrides the arrival's.
-func (c criteria) presetFrom(a marketplace.ArrivalRow, r ui.Route) criteria {
+func (c criteria) presetFrom(a marketplace.ArrivalRow, r ui.Route, now time.Time) criteria {
 	c.Arrival = a.Arrival
 	if noted(r) {
 		return c
 	}
-	need := listing.For(a)
+	need := listing.StillNeeded(a, now)
 	if said := listing.StayOf(r).Dates; said == (marketplace.Range{}) && need.Dates.Valid() {
 		c.Dates = need.Dates
 	}

@@ -243,6 +243,14 @@ func TestAFamilyIsSearchedForBySize(t *testing.T) {
 	expect.Equal(t, m.searches[0].Dates.Nights(), marketplace.UsualNights)
 }
 
+func TestSomeoneWhoHasLandedIsSoughtARoomFromTonight(t *testing.T) {
+	m, d := market(), uitest.New(t)
+	tonight := marketplace.NewDate(2026, 12, 13)
+	d.Time = tonight.Time().Add(15 * time.Hour)
+	d.Put(find.New(d, m, ui.To(ui.PageFind).Set("arrival", id(101).String())))
+	expect.Equal(t, m.searches[0].Dates, marketplace.Range{From: tonight, To: marketplace.NewDate(2027, 1, 4)})
+}
+
 func TestAnArrivalThatIsAskedForAlready(t *testing.T) {
 	m := market()
 	m.arrivals[0].Booking, m.arrivals[0].BedState, m.arrivals[0].BedTitle = id(80), marketplace.StateRequested, "Loft room with a desk"

@@ -82,7 +82,7 @@ func (s *screen) loadArrival(id marketplace.ID, r ui.Route) {
 			a.Site = roomsearch.Site(s.desk.Reference(), &a.ArrivalRow)
 			s.arrival = &a.ArrivalRow
 			s.showWhom()
-			s.apply(s.c.presetFrom(a.ArrivalRow, r))
+			s.apply(s.c.presetFrom(a.ArrivalRow, r, s.desk.Now()))
 		})
 }
 

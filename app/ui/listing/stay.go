@@ -1,6 +1,8 @@
 package listing
 
 import (
+	"time"
+
 	"settle.example/settle/app/ui"
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace"
@@ -46,6 +48,15 @@ func For(a marketplace.ArrivalRow) Stay {
 	}
 	if !a.At.IsZero() {
 		s.Dates = marketplace.NightsToSearch(a.At, a.Nights)
+	}
+	return s
+}
+
+// StillNeeded is [For] without the nights that have passed.
+func StillNeeded(a marketplace.ArrivalRow, now time.Time) Stay {
+	s := For(a)
+	if s.Whole() {
+		s.Dates = (&marketplace.Gap{Nights: s.Dates}).Ahead(marketplace.NightOf(marketplace.InstantOf(now)))
 	}
 	return s
 }

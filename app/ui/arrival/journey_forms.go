@@ -175,6 +175,11 @@ func (s *screen) askTeam(role marketplace.TeamRole) {
 			who.SetValue(was.Person.String())
 			outside.SetText("")
 		}
+		outside.OnChanged = func(name string) { // a new person must not inherit the number, but a corrected name keeps it
+			if isNew := !was.Person.IsZero() || len(name) <= 1; isNew && contact.Text() == was.Contact {
+				contact.SetText("")
+			}
+		}
 		var fields []*xwidget.Field
 		switch role {
 		case marketplace.TeamLead:

@@ -48,3 +48,34 @@ func TestTheQuestionnaireSurvivesAReloadAndSavesWhatChanged(t *testing.T) {
 		marketplace.RecordAnswers{Arrival: marketplace.ID{1}, Texts: map[marketplace.Field]string{marketplace.FieldWorries: "The cold"}},
 	})
 }
+
+type supported struct {
+	*data
+	by marketplace.TeamMember
+}
+
+func (d supported) Journey(ctx context.Context, id marketplace.ID) (marketplace.Journey, error) {
+	j, err := d.data.Journey(ctx, id)
+	j.Team[marketplace.TeamPastoral] = d.by
+	return j, err
+}
+
+func TestANewSupporterDoesNotInheritThePhoneNumber(t *testing.T) {
+	for name, c := range map[string]struct {
+		member      marketplace.ID
+		typed, want string
+	}{
+		"instead of a member": {marketplace.ID{5}, "Nora Quill", ""},
+		"typed over a name":   {marketplace.ID{}, "N", ""},
+		"a corrected name":    {marketplace.ID{}, "Beth Carvers", "07700 900802"},
+	} {
+		desk := uitest.New(t)
+		d := supported{someone(), marketplace.TeamMember{Named: true, Person: c.member, Name: "Beth Carver", Contact: "07700 900802"}}
+		desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, marketplace.ID{1}).Set("do", marketplace.TeamPastoral.String())))
+		fields := uitest.All[*xwidget.TextField](desk.Dialogs[0].Content)
+		outsider, contact := fields[len(fields)-2], fields[len(fields)-1]
+		outsider.SetText(c.typed)
+		outsider.OnChanged(c.typed)
+		expect.Equal(t, contact.Text(), c.want, name)
+	}
+}

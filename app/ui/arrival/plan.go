@@ -1,6 +1,7 @@
 package arrival
 
 import (
+	"cmp"
 	"slices"
 
 	"fyne.io/fyne/v2"
@@ -133,10 +134,21 @@ func (s *screen) addArranged(n *need) {
 			}
 		}
 		if d.Mine {
-			buttons = append(buttons, ui.CompactButton(xwidget.Quiet, remove.Label, s.follow(remove)))
+			buttons = append(buttons, ui.CompactButton(xwidget.Quiet, remove.Label, s.removing(a, s.follow(remove))))
 		}
 		n.tasks = append(n.tasks, parts.Line(words, buttons...))
 	}
+}
+
+// removing first says who is still expecting to meet the guest, because their details go with the arrangement.
+func (s *screen) removing(a marketplace.Arrangement, remove func()) func() {
+	p := &s.detail.Personal
+	if a.Gap != marketplace.GapPickup || p.MakesOwnWay() || p.TaxiWords()+p.MeeterWords() == "" || s.landed() {
+		return remove
+	}
+	body := "Tell " + cmp.Or(p.TaxiWords(), p.MeeterWords()) + " that they are no longer needed. Settle does not contact them."
+	question := ui.Question{Title: "Remove this pickup?", Body: body, Verb: "Remove pickup", Keep: "Go back", Destructive: true}
+	return func() { s.desk.Ask(question, remove) }
 }
 
 func (s *screen) whoMeets() string {

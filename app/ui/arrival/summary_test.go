@@ -90,6 +90,19 @@ func TestWhoMeetsThemIsNotMissedAfterTheLandingDay(t *testing.T) {
 	}
 }
 
+func TestRemovingAPickupSaysWhoToTell(t *testing.T) {
+	desk, d := uitest.New(t), someone()
+	lands := d.d.At.Date()
+	desk.Time = d.d.At.Time().AddDate(0, 0, -2)
+	d.d.Pairings, d.d.PickupArranged = nil, true
+	d.d.Personal.MetBy, d.d.Personal.MetByPhone = "Sue Lamb", "07700 900301"
+	d.d.Arranged = []m.Arrangement{{Gap: m.GapPickup, Days: m.Range{From: lands, To: lands + 1}}}
+	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, m.ID{1})))
+	uitest.Button(desk.Page(), "Remove").Tapped(nil)
+	expect.Len(t, desk.Asked, 1)
+	expect.Contains(t, desk.Asked[0].Body, "Sue Lamb, 07700 900301")
+}
+
 func TestTheFlightCanBeCopiedFromAConfidentialPage(t *testing.T) {
 	desk := uitest.New(t)
 	desk.Put(arrival.New(desk, someone(), ui.ToID(ui.PageArrival, m.ID{1})))

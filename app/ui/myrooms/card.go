@@ -161,6 +161,8 @@ func next(r marketplace.RoomRow) string {
 func lacks(r marketplace.RoomRow) string {
 	switch {
 	case r.State == marketplace.RoomRetired:
+	case r.Clearance.Stopped:
+		return marketplace.NotAvailable
 	case r.Reprice && r.State != marketplace.RoomLive:
 		return "The rent is over the current cap of " + r.CapWeek.Week() + "."
 	case r.Reprice:

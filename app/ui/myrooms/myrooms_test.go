@@ -108,6 +108,15 @@ func TestManyRoomsAreOneSearchableTableWithTrueCounts(t *testing.T) {
 	expect.Equal(t, d.Routes[0], ui.ToID(ui.PageMyRooms, marketplace.ID{107}))
 }
 
+func TestAStoppedRoomIsNotCalledAvailable(t *testing.T) {
+	room := marketplace.RoomRow{
+		Room: marketplace.ID{100}, Title: "Room", State: marketplace.RoomLive, Pending: true, Clearance: marketplace.Clearance{Stopped: true},
+	}
+	d := start(t, &fake{rooms: []marketplace.RoomRow{room}}, all)
+	uitest.Wants(t, d.Page(), marketplace.NotAvailable)
+	uitest.Lacks(t, d.Page(), "can request")
+}
+
 func TestNothingYetSaysWhatToDoFirst(t *testing.T) {
 	d := start(t, &fake{}, all)
 	uitest.Wants(t, d.Page(), "You have not offered a room yet")

@@ -159,3 +159,21 @@ func TestADifferenceThatWasGivenStaysCurrentFor14Days(t *testing.T) {
 		expect.Equal(t, slices.ContainsFunc(all, func(n notice.Notice) bool { return n.Current }), isCurrent, days)
 	}
 }
+
+func TestOnlyAGuestsShareCanComeThroughTheTrust(t *testing.T) {
+	for nights, want := range map[int]bool{7: true, 28: false} {
+		terms := &m.Entry{Fact: &m.PaymentSet{Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: nights, ViaTrust: true}}}
+		a := request()
+		booking := &m.BookingDetail{BookingRow: m.BookingRow{Dates: a.Dates, Week: a.Week}}
+		stay := payment.Of(m.PaymentFacts{Entries: []*m.Entry{terms}}, booking, nil)
+		expect.Equal(t, notice.Terms{}.Priced(stay).Shares.ViaTrust, want, nights)
+	}
+}
+
+func TestADifferenceFromBeforeTheUpgradeIsLeftToALead(t *testing.T) {
+	for upgraded, isLeft := range map[m.Instant]bool{asked - hour: false, asked + hour: true} {
+		a := heardLongAgo(longer, func(a *notice.Agreement) { a.ComparedFrom = upgraded })
+		call := newest(a).Call
+		expect.Equal(t, strings.Contains(call, "before Settle was updated"), isLeft, call)
+	}
+}

@@ -297,3 +297,24 @@ func TestALeadIsWarnedOfWhatMarkingLeavesOut(t *testing.T) {
 		}
 	}
 }
+
+func TestALeadIsWarnedBeforeSettlingOneHost(t *testing.T) {
+	umaLoses := func(x *trust) { x.lead.Do(m.MarkLeft{Booking: x.uma, On: january + 11}) }
+	for name, c := range map[string]struct {
+		steps steps
+		want  string
+	}{
+		"one list":                     {steps{export}, ""},
+		"2 lists that differ":          {steps{export, samLoses30, export}, "Check which list finance paid"},
+		"another date":                 {steps{export, settleSam}, ""},
+		"a reduction that is not sent": {steps{export, settleSam, samLoses30}, "export January 2027 again first"},
+		"another host's reduction":     {steps{export, pay, umaLoses}, ""},
+	} {
+		x := newTrust(t).owingForJanuary().after(c.steps...)
+		got := x.markSam(x.Today()).(rentpaid.Marking).Surprises()
+		expect.Len(t, got, min(len(c.want), 1), name)
+		for _, warning := range got {
+			expect.Contains(t, warning, c.want, name)
+		}
+	}
+}

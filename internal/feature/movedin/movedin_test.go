@@ -240,3 +240,11 @@ func TestAGuestWhoCameCannotHaveCancelledTheirArrival(t *testing.T) {
 		expect.Equal(t, err != nil, isRefused, reason)
 	}
 }
+
+func TestAScriptIsWarnedOfWhatItsCommandLost(t *testing.T) {
+	for sharers, want := range []string{"Their lead has a task to check.", "counts as never having stayed"} {
+		s := newStay(t, sharers)
+		asked := s.questions(m.CloseArrival{Arrival: s.guest, Reason: m.ReasonPlansChanged, Open: &m.Agreed{Bookings: []m.ID{s.id}}})
+		expect.Contains(t, asked[0].Warning(), want)
+	}
+}

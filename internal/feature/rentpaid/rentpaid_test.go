@@ -1,6 +1,7 @@
 package rentpaid_test
 
 import (
+	"context"
 	"testing"
 
 	"settle.example/settle/internal/feature/rentpaid"
@@ -143,5 +144,26 @@ func TestSettlingTheDifferenceOfAnAccount(t *testing.T) {
 func TestOnlyAWholeReferenceFindsAPayee(t *testing.T) {
 	for typed, want := range map[string]string{" h-01AB000000 ": "H-01ab000000", "01ab000000": "", "H-01ab": "", "H-01ab00000g": ""} {
 		expect.Equal(t, rentpaid.ParseReference(typed), want, typed)
+	}
+}
+
+type hostRent rentpaid.Amounts
+
+func (all hostRent) HostRent(context.Context, m.ID) (rentpaid.Amounts, error) {
+	return rentpaid.Amounts(all), nil
+}
+
+func TestAStayHasRentOnceItHasBegunOrEnded(t *testing.T) {
+	for name, c := range map[string]struct {
+		booking m.BookingRow
+		amounts int
+	}{
+		"still to come":             {m.BookingRow{State: m.StateConfirmed}, 0},
+		"under way":                 {m.BookingRow{State: m.StateArrived, ArrivedOn: march}, 1},
+		"cancelled after an export": {m.BookingRow{State: m.StateCancelled}, 1},
+	} {
+		got, err := rentpaid.OfStay(t.Context(), hostRent{tenNights(march, 100_00, rentpaid.Sent)}, &c.booking)
+		expect.NoError(t, err)
+		expect.Len(t, got, c.amounts, name)
 	}
 }

@@ -258,6 +258,17 @@ func TestAnArrivalThatIsAskedForAlready(t *testing.T) {
 	uitest.Wants(t, page, "You have already requested “Loft room with a desk”.")
 }
 
+func TestARequestFromTheRoomsPageShowsOnReturning(t *testing.T) {
+	m, d := market(), uitest.New(t)
+	s := find.New(d, m, ui.To(ui.PageFind).Set("arrival", id(101).String()))
+	d.Put(s)
+	m.arrivals[0].Booking, m.arrivals[0].BedState, m.arrivals[0].BedTitle = id(80), marketplace.StateRequested, "Loft"
+	s.(ui.Reloader).Reload(marketplace.Change{})
+	uitest.Wants(t, d.Page(), "You have already requested “Loft”.")
+	uitest.Press(t, d, "View booking")
+	expect.Equal(t, d.Routes, []ui.Route{ui.ToID(ui.PageBooking, id(80))})
+}
+
 func TestAnArrivalIsChosenFromTheList(t *testing.T) {
 	m := market()
 	_, page := open(t, m, ui.To(ui.PageFind))

@@ -47,11 +47,11 @@ type screen struct {
 	waiting []marketplace.ArrivalRow // without a bed, soonest first
 	bedless int                      // how many people Arrivals shows as needing a bed
 
-	saved        marketplace.ID // the last booking that was made here
+	saved        marketplace.ID // the last booking that was made during this search
 	reloadDialog func()         // nil until one has been opened
 
-	rooms, whom, overview, one, names, ways ui.Latest
-	wantsFocus                              bool // see focusResults
+	rooms, whom, overview, one, bed, names, ways ui.Latest
+	wantsFocus                                   bool // see focusResults
 
 	root          *xwidget.Scroll
 	header        *xwidget.PageHeader
@@ -139,6 +139,7 @@ func (s *screen) Reload(marketplace.Change) {
 	s.photos.Again()
 	s.loadNames()
 	s.loadWhom()
+	s.reloadBed()
 	s.refreshHits()
 	if s.reloadDialog != nil {
 		s.reloadDialog()

@@ -86,6 +86,26 @@ func (s *screen) loadArrival(id marketplace.ID, r ui.Route) {
 		})
 }
 
+// reloadBed shows a booking that was made on another page, such as the room's own.
+func (s *screen) reloadBed() {
+	shown := s.arrival
+	if shown == nil {
+		return
+	}
+	id := shown.Arrival
+	read := func(ctx context.Context) (marketplace.ArrivalDetail, error) { return s.data.ArrivalDetail(ctx, id) }
+	ui.Load(s.desk.Work(), &s.bed, read, func(a marketplace.ArrivalDetail, err error) {
+		if err != nil || s.arrival != shown {
+			return
+		}
+		if a.Booking != shown.Booking {
+			s.saved = a.Booking
+		}
+		shown.Booking, shown.BedState, shown.BedTitle = a.Booking, a.BedState, a.BedTitle
+		s.showHeader()
+	})
+}
+
 // chooseWhom turns the search to another arrival, or to nobody in particular.
 func (s *screen) chooseWhom(value string) {
 	s.saved = marketplace.ID{}

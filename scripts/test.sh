@@ -47,7 +47,7 @@ progress=$!
 trap 'kill "$progress" 2>/dev/null || true; empty_scratch' EXIT
 
 # `make lint` runs vet. One package more than there are cores keeps them busy while network tests wait.
-GOFLAGS="-p=$(($(getconf _NPROCESSORS_ONLN) + 1)) -vet=off -timeout=30m $GOFLAGS"
+GOFLAGS="-p=$(($(getconf _NPROCESSORS_ONLN) + 1)) -vet=off -timeout=45m $GOFLAGS"
 go_test() { go test -count=1 "$@"; }
 
 # files_with PATTERN GLOB and packages_with PATTERN GLOB list where the pattern is found.

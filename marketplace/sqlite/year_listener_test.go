@@ -248,7 +248,12 @@ func (w *week) hasMovedIn(g *weekGuest) bool {
 
 func (w *week) agreeTo(booking m.ID) {
 	b := w.stay(booking)
-	w.learn(booking, w.termsOf(b.Booking))
+	terms := w.termsOf(b.Booking)
+	// An import books what is left of a stay that she agreed outside Settle. Nobody has quoted her that part's price.
+	if listed := w.guest(b.Facts.People[0]).listed; b.ArrivedOn.IsZero() && b.Dates.To == listed.To && b.Dates.From > listed.From {
+		terms = belief{"leaves": terms["leaves"]}
+	}
+	w.learn(booking, terms)
 	w.learn(booking, belief{"plan": planOn})
 }
 

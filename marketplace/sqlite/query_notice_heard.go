@@ -83,6 +83,10 @@ func (a *asking) fillHeard(ctx context.Context, g *notice.Agreement, moved marke
 	if !isLive || g.OfTrust || !isUnsettled && (moved.IsZero() || !hasLanding) {
 		return nil
 	}
+	// What her host has heard since a stop would show her new plans to a lead who is kept from her.
+	if a.mask.hides(g.Arrival) || slices.ContainsFunc(g.Sharers, func(l notice.Landing) bool { return a.mask.hides(l.Guest) }) {
+		return nil
+	}
 	rule, err := safety.Guards{}.KeptAway(trialView{ctx, a}) // a node has this, but cannot read stops
 	if err != nil || rule.KeepsFromAnyone(marketplace.Actor{Person: g.Person}) {
 		return err

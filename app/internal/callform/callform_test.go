@@ -1,6 +1,7 @@
 package callform_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -21,6 +22,7 @@ import (
 	"settle.example/settle/internal/test/storetest"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
 )
@@ -31,6 +33,7 @@ type stay struct {
 	lead, host, volunteer *storetest.Computer
 	ada, booking          m.ID
 	nights                m.Range
+	homes                 int
 	desk                  *uitest.Desk
 }
 
@@ -61,7 +64,8 @@ func newStay(t *testing.T, daysAfterLanding int) *stay {
 }
 
 func (s *stay) book(host *storetest.Computer, request m.RequestBooking) m.ID {
-	home := s.Do(host, m.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"}).Began[0]
+	s.homes++
+	home := s.Do(host, m.AddHome{LodgerLimit: 2, Address: fmt.Sprint(s.homes, " Mill Lane, Guildford")}).Began[0]
 	checked := m.DateOf(s.Now) - 5
 	room := s.Do(host, m.ListRoom{
 		Facts: m.RoomFacts{
@@ -185,6 +189,17 @@ func TestAGuestWhoHasYetToMoveIsAskedAboutTheHomeThatSheIsIn(t *testing.T) {
 	s.answer("feel safe", "No")
 	s.save()
 	expect.Contains(t, s.home(), "Safety incident about Beth Carver")
+}
+
+func TestAGuestIsAskedAboutAStoppedHostEvenIfNobodyRecordedHerArrival(t *testing.T) {
+	s := newStay(t, 2)
+	hilda := s.Invite(s.lead, m.InvitePerson{Name: "Hilda Brook", Org: "RA2", Roles: m.RoleHost})
+	s.Do(s.lead, safety.StopPlacements{Subject: s.host.Person})
+	s.book(hilda, m.RequestBooking{Dates: m.Range{From: s.nights.From + 2, To: s.nights.To}, ShortNotice: true})
+
+	form := s.open(s.lead, catchup.First)
+	uitest.Wants(t, form, "Do they feel safe staying with Beth Carver?")
+	uitest.Lacks(t, form, "Hilda")
 }
 
 func TestOneLateCallRecordsAWholeStay(t *testing.T) {

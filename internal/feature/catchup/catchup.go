@@ -96,12 +96,14 @@ func Of(j *marketplace.Journey, step string, caller marketplace.ID) *Call {
 }
 
 func (c *Call) findStay() {
-	today := c.Journey.Today
+	today, landed := c.Journey.Today, marketplace.NightOf(c.Journey.Lands)
 	for _, b := range c.Journey.Beds() {
 		isDue := b.State == marketplace.StateConfirmed && b.Dates.From <= today
-		endedBeforeLanding := b.Dates.To <= marketplace.NightOf(c.Journey.Lands)
+		endedBeforeLanding := b.Dates.To <= landed
+		mayLiveThere := c.Stay.State == marketplace.StateArrived ||
+			c.Stay.State == marketplace.StateConfirmed && max(landed, c.Stay.Dates.From) < b.Dates.From
 		// Until a move is recorded, "not safe" must stop the host whose home they are in, not their way out.
-		awaitsMove := c.Stay.State == marketplace.StateArrived && c.Stay.Room != b.Room && c.Stay.Dates.To > today
+		awaitsMove := mayLiveThere && c.Stay.Room != b.Room && c.Stay.Dates.To > today
 		if isDue && !endedBeforeLanding && !awaitsMove || !b.ArrivedOn.IsZero() {
 			c.Stay = b
 		}

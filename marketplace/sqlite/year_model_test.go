@@ -27,6 +27,7 @@ type weekModel struct {
 
 	required  bool          // approval is
 	sameBed   map[m.ID]m.ID // the listing that was kept, by the other
+	wereKept  []m.ID        // even if the 2 were separated again
 	payers    map[m.ID]m.Payer
 	usedUp    map[m.ID]bool   // an earlier booking may have had all the nights that the trust pays for
 	numbers   map[m.ID]string // that a driver gave for a match, or a host for a room
@@ -61,6 +62,7 @@ type colleague struct {
 	shared           int
 
 	mergedInto              *colleague
+	mergedPhones            []string // of the records that were joined
 	stopped, approved, left bool
 	stoppedOn               m.Date
 	checksCarried           bool       // by a merge, or to a first room
@@ -266,6 +268,7 @@ func (w *week) noteMember(command m.Command, r m.Receipt) {
 		}
 		keep.stoppedOn, other.stoppedOn = cmp.Or(keep.stoppedOn, other.stoppedOn), 0
 		keep.checksCarried, other.checksCarried = true, true
+		keep.mergedPhones = slices.Concat(keep.mergedPhones, other.mergedPhones, []string{keep.phone, other.phone})
 		other.mergedInto, keep.phone = keep, "" // either number will do, until there is a new one
 		keep.stopped, keep.approved, other.stopped = keep.stopped || other.stopped, keep.approved || other.approved, false
 	case membermerge.Undo:
@@ -276,8 +279,8 @@ func (w *week) noteMember(command m.Command, r m.Receipt) {
 			delete(w.sameBed, c.Room)
 		}
 	case membermerge.KeepListing:
-		w.sameBed[c.Other] = c.Keep
-		w.numbers[c.Keep] = cmp.Or(w.numbers[c.Keep], w.numbers[c.Other]) // it takes the details that it lacks
+		w.sameBed[c.Other], w.wereKept = c.Keep, append(w.wereKept, c.Keep)
+		w.numbers[c.Keep] = cmp.Or(w.numbers[c.Keep], w.numbers[c.Other]) // unless its host manages it
 	}
 }
 

@@ -290,11 +290,13 @@ func (w *week) checkPack(desk *leadDesk, g *weekGuest, p *packs.Pack, text strin
 func (w *week) numbersFor(g *weekGuest, p *packs.Pack, stays []weekStay) (all []string) {
 	for _, b := range stays {
 		if !w.mayLackAddress(b.room) { // the number is sent with it
-			listed, own := w.numbers[b.room.ID], w.hostOf(b.room).phone
-			if slices.Contains(slices.Collect(maps.Values(w.sameBed)), b.room.ID) && own != "" && strings.Contains(g.pack, own) {
+			listed, host := w.numbers[b.room.ID], w.hostOf(b.room)
+			inPack := func(number string) bool { return number != "" && strings.Contains(g.pack, number) }
+			hasOwn := inPack(host.phone) || host.phone == "" && slices.ContainsFunc(host.mergedPhones, inPack)
+			if hasOwn && slices.Contains(w.wereKept, b.room.ID) {
 				listed = "" // either number will do after 2 listings are joined
 			}
-			all = append(all, cmp.Or(listed, own))
+			all = append(all, cmp.Or(listed, host.phone))
 		}
 	}
 	for _, pickup := range w.pickups() {

@@ -67,10 +67,13 @@ func (p *planner) isRecent(step string, due Date) bool {
 	return max(due, p.landing) >= cmp.Or(p.log.begun, p.Today)-lookBack || step == firstCall && !p.HostedUntil.IsZero()
 }
 
-// isForEarlierLanding reports whether the first call was recorded before the landing moved to a later day.
+// isForEarlierLanding reports whether the first call was recorded before the landing moved to a later day, or before a
+// landing that is now due. Neither shows that the guest has arrived.
 func (p *planner) isForEarlierLanding(t *signed[StepTicked]) bool {
 	isMade := t.fact.Step == firstCall && t.fact.State == StepDone
-	return isMade && p.Followed && t.fact.On < p.landing && t.clock.Instant() <= p.in.Arrival.LandsSince
+	recorded := t.clock.Instant()
+	isEarly := recorded <= p.in.Arrival.LandsSince || recorded.Date() < p.landing && p.landing <= p.Today
+	return isMade && p.Followed && t.fact.On < p.landing && isEarly
 }
 
 // readWord finds the last of their own words. What a host or driver says of them does not count.

@@ -128,6 +128,19 @@ func TestACallBeforeALaterLandingIsMadeAgain(t *testing.T) {
 	expect.Lacks(t, shown(t, p.lead, today.Query{}), asksForCall)
 }
 
+func TestACallBeforeTheLandingDoesNotShowThatSheArrived(t *testing.T) {
+	p := newPlan(t)
+	p.onDay(1)
+	p.landsOn(6)
+	p.onDay(2)
+	p.do(p.lead, p.firstCall())
+	expect.Equal(t, new(sure(p.lead.Journey(t.Context(), p.guest))).Step(catchup.First).Status, m.StatusDone)
+	p.onDay(7)
+	expect.Contains(t, shown(t, p.lead, today.Query{}), asksForCall)
+	p.do(p.lead, p.firstCall())
+	expect.Lacks(t, shown(t, p.lead, today.Query{}), asksForCall)
+}
+
 func TestAGuestWhoHasResignedIsPhonedWhileSheStays(t *testing.T) {
 	p := newPlan(t)
 	p.onDay(3)

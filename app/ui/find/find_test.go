@@ -244,11 +244,13 @@ func TestAFamilyIsSearchedForBySize(t *testing.T) {
 }
 
 func TestSomeoneWhoHasLandedIsSoughtARoomFromTonight(t *testing.T) {
-	m, d := market(), uitest.New(t)
 	tonight := marketplace.NewDate(2026, 12, 13)
-	d.Time = tonight.Time().Add(15 * time.Hour)
-	d.Put(find.New(d, m, ui.To(ui.PageFind).Set("arrival", id(101).String())))
-	expect.Equal(t, m.searches[0].Dates, marketplace.Range{From: tonight, To: marketplace.NewDate(2027, 1, 4)})
+	for _, hour := range []time.Duration{1, 15} {
+		m, d := market(), uitest.New(t)
+		d.Time = tonight.Time().Add(hour * time.Hour)
+		d.Put(find.New(d, m, ui.To(ui.PageFind).Set("arrival", id(101).String())))
+		expect.Equal(t, m.searches[0].Dates, marketplace.Range{From: tonight, To: marketplace.NewDate(2027, 1, 4)})
+	}
 }
 
 func TestAnArrivalThatIsAskedForAlready(t *testing.T) {

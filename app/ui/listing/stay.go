@@ -56,7 +56,7 @@ func For(a marketplace.ArrivalRow) Stay {
 func StillNeeded(a marketplace.ArrivalRow, now time.Time) Stay {
 	s := For(a)
 	if s.Whole() {
-		s.Dates = (&marketplace.Gap{Nights: s.Dates}).Ahead(marketplace.NightOf(marketplace.InstantOf(now)))
+		s.Dates = (&marketplace.Gap{Nights: s.Dates}).Ahead(marketplace.DateOf(now))
 	}
 	return s
 }

@@ -132,4 +132,8 @@ func TestALateMoveShowsTheNightsThatItWillSave(t *testing.T) {
 	p.press("Move guest")
 	p.idle()
 	uitest.Wants(t, p.window.Canvas().Overlays().Top(), (restOfStay.From+2).Short()+" to "+restOfStay.To.Short())
+	answer := uitest.All[*xwidget.RadioGroup](p.window.Canvas().Overlays().Top())[0]
+	answer.SetValue("not yet")
+	answer.OnChanged(xwidget.Option{})
+	uitest.Wants(t, p.window.Canvas().Overlays().Top(), restOfStay.From.Short()+" to "+restOfStay.To.Short())
 }

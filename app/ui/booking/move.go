@@ -165,7 +165,8 @@ func (f *moveForm) update() {
 		if f.old.People == f.s.b.People {
 			facts = append(facts, f.oldStay(moved))
 		}
-		if next.Dates.From < moved && moved < next.Dates.To { // the rent starts when they move in
+		recordsArrival := next.ArrivedOn.IsZero() && f.answer.Value() != notYet
+		if recordsArrival && next.Dates.From < moved && moved < next.Dates.To { // the rent starts when they move in
 			stay = stay.Corrected(&next, marketplace.Range{From: moved, To: next.Dates.To}, nil)
 		}
 	}

@@ -191,6 +191,20 @@ func TestAGuestWhoHasYetToMoveIsAskedAboutTheHomeThatSheIsIn(t *testing.T) {
 	expect.Contains(t, s.home(), "Safety incident about Beth Carver")
 }
 
+func TestTheOldHomeIsAskedAboutUntilSheHasSleptInTheNext(t *testing.T) {
+	for day, isStopped := range map[int]bool{28: false, 30: true} {
+		s := newStay(t, 20)
+		s.Do(s.lead, m.MarkArrived{Booking: s.booking, On: s.nights.From})
+		hilda := s.Invite(s.lead, m.InvitePerson{Name: "Hilda Brook", Org: "RA2", Roles: m.RoleHost})
+		s.book(hilda, m.RequestBooking{Dates: m.Range{From: s.nights.To, To: s.nights.To + 14}})
+		if isStopped { // so that nobody is asked to assume that she has left
+			s.Do(s.lead, safety.StopPlacements{Subject: s.host.Person})
+		}
+		s.Now = s.Now.AddDate(0, 0, day-20)
+		uitest.Wants(t, s.open(s.lead, catchup.FourWeeks), "feel safe staying with Beth Carver?")
+	}
+}
+
 func TestAGuestIsAskedAboutAStoppedHostEvenIfNobodyRecordedHerArrival(t *testing.T) {
 	s := newStay(t, 2)
 	hilda := s.Invite(s.lead, m.InvitePerson{Name: "Hilda Brook", Org: "RA2", Roles: m.RoleHost})

@@ -103,7 +103,8 @@ func (c *Call) findStay() {
 		mayLiveThere := c.Stay.State == marketplace.StateArrived ||
 			c.Stay.State == marketplace.StateConfirmed && max(landed, c.Stay.Dates.From) < b.Dates.From
 		// Until a move is recorded, "not safe" must stop the host whose home they are in, not their way out.
-		awaitsMove := mayLiveThere && c.Stay.Room != b.Room && c.Stay.Dates.To > today
+		mayStayOn := c.Stay.Dates.To >= today || c.Stay.Stopped && c.Stay.State == marketplace.StateArrived
+		awaitsMove := mayLiveThere && mayStayOn && c.Stay.Room != b.Room
 		if isDue && !endedBeforeLanding && !awaitsMove || !b.ArrivedOn.IsZero() {
 			c.Stay = b
 		}

@@ -76,8 +76,8 @@ func (s *hosting) moneyCard(m money) fyne.CanvasObject {
 	}
 	add("Paid by the trust", y.Paid, "")
 	add("With finance", y.Sent, "")
-	add("Not sent yet", y.NotSent, "")
-	add("From guests", y.FromGuests, "")
+	add("Not with finance yet", y.NotSent, "")
+	add("Charged to guests", y.FromGuests, "")
 	add("Reductions", y.Reductions, "To be deducted or repaid")
 	add("No payer recorded", y.NoPayer, "Ask the guest’s lead")
 	add("Other", y.Other, "No record of payment to you")

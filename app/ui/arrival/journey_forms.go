@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"strconv"
+	"strings"
 
 	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/ui"
@@ -158,6 +159,10 @@ var roleHints = [...]string{
 	"For a doctor, enter the name of their educational or clinical supervisor.",
 }
 
+func sharesWord(a, b string) bool {
+	return slices.ContainsFunc(strings.Fields(a), func(word string) bool { return slices.Contains(strings.Fields(b), word) })
+}
+
 // askTeam names somebody for a role.
 func (s *screen) askTeam(role marketplace.TeamRole) {
 	was := s.journey.Team[role]
@@ -176,7 +181,8 @@ func (s *screen) askTeam(role marketplace.TeamRole) {
 			outside.SetText("")
 		}
 		outside.OnChanged = func(name string) { // a new person must not inherit the number, but a corrected name keeps it
-			if isNew := !was.Person.IsZero() || len(name) <= 1; isNew && contact.Text() == was.Contact {
+			isCorrected := was.Person.IsZero() && sharesWord(name, was.Name)
+			if !isCorrected && contact.Text() == was.Contact {
 				contact.SetText("")
 			}
 		}

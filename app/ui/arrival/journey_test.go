@@ -67,6 +67,7 @@ func TestANewSupporterDoesNotInheritThePhoneNumber(t *testing.T) {
 	}{
 		"instead of a member": {marketplace.ID{5}, "Nora Quill", ""},
 		"typed over a name":   {marketplace.ID{}, "N", ""},
+		"pasted over a name":  {marketplace.ID{}, "Ọla Quill", ""},
 		"a corrected name":    {marketplace.ID{}, "Beth Carvers", "07700 900802"},
 	} {
 		desk := uitest.New(t)

@@ -15,7 +15,7 @@ func RoomName(title, host string) string {
 }
 
 // generatedTitle matches the titles that imports and offers have stored for rooms in homes.
-var generatedTitle = regexp.MustCompile(`^(Room( \S+)?( with its own bathroom)?, [A-Z]+\d\w?$|Spare room in \p{Lu})`)
+var generatedTitle = regexp.MustCompile(`^(Room( \S+| [A-Za-z] \d\S*)?( with its own bathroom)?, [A-Z]+\d\w?$|Spare room in \p{Lu})`)
 
 // ownBathroom is the only claim that a generated title makes about a room in a home.
 const ownBathroom = " with its own bathroom"

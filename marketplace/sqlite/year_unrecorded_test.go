@@ -36,6 +36,13 @@ func (w *week) noteDenial(command m.Command) {
 		w.realStay(c.Booking).unrecorded = nil
 	case movedin.Never:
 		w.realStay(c.Booking).unrecorded = nil
+	case m.NoteStay: // she slept somewhere else
+		for _, guest := range c.Arrivals {
+			for _, b := range w.staysOf(w.guest(guest)) {
+				s := w.realStay(b.ID)
+				s.unrecorded = where(s.unrecorded, func(night m.Date) bool { return night < c.Nights.From || night >= c.Nights.To })
+			}
+		}
 	case m.CorrectBooking:
 		if c.Mistake || c.Reinstate { // the new booking has the nights
 			w.realStay(c.Booking).unrecorded = nil

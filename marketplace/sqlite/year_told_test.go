@@ -224,7 +224,8 @@ func (w *week) staysElsewhereFirst(g *weekGuest, b weekStay) bool {
 		isFirstBed := w.isUsable(x) && x.Dates.From <= lands && lands < b.Dates.From // even if the bookings overlap
 		return isFirstBed || x.Dates.To <= b.Dates.From || !x.ArrivedOn.IsZero() && x.LeftOn.IsZero() && x.ArrivedOn < b.Dates.From
 	}
-	return slices.ContainsFunc(w.staysOf(g), isEarlier) ||
+	hasOwnHome := !g.Housing.From.IsZero() && g.Housing.From < b.Dates.From
+	return hasOwnHome || slices.ContainsFunc(w.staysOf(g), isEarlier) ||
 		slices.ContainsFunc(outsideBeds(g), func(bed m.Range) bool { return bed.To <= b.Dates.From })
 }
 

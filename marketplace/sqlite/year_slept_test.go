@@ -276,7 +276,10 @@ func (w *week) checkDifference(desk *leadDesk, b weekStay, line payment.Line, co
 		}) {
 			w.breaks("slept", "Home says that %s is staying, which was only assumed", name)
 		}
-		facts = []string{"cancelled this booking", "did not arrive"}
+		facts = nil
+	}
+	if slept.From == slept.To { // she never came, or left on the day
+		facts = append(facts, "cancelled this booking", "did not arrive")
 	}
 	if !slices.ContainsFunc(facts, func(fact string) bool { return strings.Contains(tasks, fact) }) {
 		w.breaks("slept", "%d nights are counted instead of %d for %s. Its tasks: %q", counted, slept.Nights(), w.nameOf(b.ID), tasks)

@@ -4,7 +4,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-release=64b746ee
+release=0f4e17d4
 version=v0.0.0-20261211212107-2c960c75c82f
 
 if ! git cat-file -e "$release^{commit}" 2>/dev/null; then

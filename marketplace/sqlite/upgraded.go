@@ -12,9 +12,10 @@ const (
 	settingNewsFrom       = "news.from"            // 0.8.0
 	settingDeparturesFrom = "news.departures.from" // 0.9.0
 	settingCallsFrom      = "calls.from"           // 0.10.0
+	settingPromisesFrom   = "promises.from"        // 0.11.0
 )
 
-var upgradeSettings = []string{settingNewsFrom, settingDeparturesFrom, settingCallsFrom}
+var upgradeSettings = []string{settingNewsFrom, settingDeparturesFrom, settingCallsFrom, settingPromisesFrom}
 
 // beginNewFolder is begin for a folder's first transaction.
 func (t *tx) beginNewFolder(ctx context.Context) error {

@@ -460,6 +460,22 @@ func (b *Booking) ShowsHostTerms(e *Entry, byHost bool) bool {
 	return false
 }
 
+// WasAlreadyAgreed reports whether an entry is a lead's word that the host had agreed to a change before Settle priced it.
+// That covers the nights and the rent, but not who pays. Such an answer is saved together with its proposal.
+func (b *Booking) WasAlreadyAgreed(e *Entry) bool {
+	var change ID
+	switch f := e.Fact.(type) {
+	case *StayCorrected:
+		return f.Agreed
+	case *ChangeAnswered:
+		change = f.Change
+	case *RepricingAnswered:
+		change = f.Change
+	}
+	previous := Ref{Device: e.Ref.Device, Seq: e.Ref.Seq - 1}
+	return change == SubjectOf(previous) && slices.ContainsFunc(b.Trail, func(s Step) bool { return s.Ref == previous && s.At == e.Clock.Instant() })
+}
+
 // unchangedWeek returns the rent for a [ChangeProposed] that must leave the agreed rent as it is.
 func (b *Booking) unchangedWeek() Pence {
 	if change := b.awaitedChange(); change != nil {

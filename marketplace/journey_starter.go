@@ -14,6 +14,13 @@ func (a *Arrival) InUK() bool {
 	})
 }
 
+// OnlyStartsWork reports whether [ArrivalFacts.At] is a first working day, which says nothing about when they move in.
+func (a *Arrival) OnlyStartsWork() bool {
+	return a.InUK() && slices.ContainsFunc(a.journey.ticks, func(t signed[StepTicked]) bool {
+		return t.fact.Step == DayStart && t.fact.On == a.Facts.At.Date()
+	})
+}
+
 // Starter is what a ward asks about someone who is joining it.
 type Starter struct {
 	Lead, Manager TeamMember

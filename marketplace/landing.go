@@ -68,16 +68,10 @@ func LandingWords(lands Instant, dateLayout string) string {
 	return lands.Time().In(London).Format(dateLayout)
 }
 
-// ProbableFirstNight returns the night from which a booking is probably used, given its earliest landing. A room is often
-// booked from the night before, and keeps that night. A landing after the last night changes nothing.
+// ProbableFirstNight returns the [FirstNight] that follows from a booking's earliest landing, if nobody has kept its dates.
 func ProbableFirstNight(booked Range, lands Instant) Date {
-	if night := NightOf(lands); landsLate(booked.From, lands) && night < booked.To {
-		return night
-	}
-	return booked.From
+	return firstNightOf(booked, []guestDue{{at: lands}}).On
 }
-
-func landsLate(firstNight Date, lands Instant) bool { return lands.Date() > firstNight+1 }
 
 // FirstLanding returns when the first of the booking's guests lands. It is zero if a record cannot be read.
 func (b *Booking) FirstLanding(v View) (first Instant) {
@@ -93,7 +87,7 @@ func (b *Booking) FirstLanding(v View) (first Instant) {
 	return first
 }
 
-// ProbableFirstNight is the function of that name, for the booking's own guests.
+// ProbableFirstNight returns the date of [Booking.FirstNight].
 func (b *Booking) ProbableFirstNight(v View) Date {
-	return ProbableFirstNight(b.Dates, b.FirstLanding(v))
+	return b.FirstNight(v).On
 }

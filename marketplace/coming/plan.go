@@ -44,6 +44,8 @@ type Plan struct {
 	Stay                  *payment.Stay `json:"-"`
 	ToDo                  []Line        `json:"-"` // if the reader is the host
 
+	FirstNight marketplace.FirstNight `json:"-"` // may be zero, unless the guests land late
+
 	Untold *AsBooked `json:"-"` // if the reader is the host, and no lead has told them that a guest left early
 }
 

@@ -207,6 +207,9 @@ func (p *Plan) Changes() (all []string) {
 	for _, g := range p.Guests {
 		all = append(all, p.changesOf(g)...)
 	}
+	if rent := p.FirstNight.ForHost(); rent != "" && !p.InDoubt() {
+		all = append(all, rent)
+	}
 	if p.Dates != p.AgreedDates {
 		all = append(all, fmt.Sprintf("The dates have changed. They were %s.", p.AgreedDates))
 	}

@@ -19,7 +19,7 @@ const (
 // advice is what a host has to hear beside the terms, in the same words by phone and by email.
 func (n *Notice) advice() (all []string) {
 	asks := n.Key.Kind == marketplace.TaskAnswerRequest
-	expects := n.Stage == Confirmed && !n.NeedsAnswer()
+	expects := n.isConfirmed() && !n.NeedsAnswer()
 	if note := n.note(); note != "" {
 		all = append(all, "Note from the recruitment lead: "+note)
 	}
@@ -30,12 +30,15 @@ func (n *Notice) advice() (all []string) {
 	if !n.PayerAt.IsZero() && n.knowsItIsConfirmed() && n.isPaidByFinance() {
 		all = append(all, giveBankDetails)
 	}
-	all = slices.Concat(all, n.adviceOnRent(), n.repricedQuestion())
-	if expects {
+	all = slices.Concat(all, n.adviceOnRent(), n.repricedQuestion(), n.whenRentStarts(), n.amendAgreement())
+	if expects && !(n.withholdsTerms() && n.knowsItIsConfirmed()) {
 		all = append(all, n.rightToRent()...)
 	}
 	if expects && !n.Room.IsZero() && !n.knowsItIsConfirmed() { // Settle has no other way to find out
 		all = append(all, sayIfAbsent)
+	}
+	if n.Stay != nil && (asks || expects && !n.knowsItIsConfirmed()) {
+		all = append(all, n.Stay.OnlyNightsStayed()...)
 	}
 	if (asks || expects) && n.lacksSafetyDates {
 		all = append(all, askForSafetyDates)
@@ -44,6 +47,18 @@ func (n *Notice) advice() (all []string) {
 		}
 	}
 	return all
+}
+
+// amendAgreement is needed because the host's signed copy has the first terms.
+func (n *Notice) amendAgreement() []string {
+	switch {
+	case !n.takesLodgers && n.Tenancy == "" || n.Stage != Confirmed && !n.Staying:
+	case n.Key.Kind == marketplace.TaskAnswerChange:
+		return []string{"If you accept, please amend your agreement with your guest."}
+	case n.Key.Kind == kindChangeMade, n.Key.Kind == kindPayer, n.Key.Kind == kindTerms && n.Heard.OnlyNights:
+		return []string{payment.AmendAgreement}
+	}
+	return nil
 }
 
 func (a *Agreement) rightToRent() block {

@@ -79,6 +79,8 @@ type Agreement struct {
 	NumberAt marketplace.Instant // when the guest's phone number changed, for someone without Settle
 	NameAt   marketplace.Instant // the same for their name
 
+	Unconfirmed bool // the stay has begun, and the host has not heard that it is confirmed
+
 	LeadNumberAt marketplace.Instant // and for the lead's number
 
 	GuestsAt marketplace.Instant // when someone left or rejoined a shared booking
@@ -100,11 +102,14 @@ type Agreement struct {
 	Moved   marketplace.Instant // when the landing last changed, if that was after Since or Crossed is set
 	Crossed bool                // the lead who confirmed the room or asked the driver had not heard of that change
 
+	FirstNight marketplace.FirstNight // may be zero, unless the guests land late
+
 	Sharers []Landing // every guest of a shared booking
 
 	Heard        Heard               // zero unless something may have changed the terms
 	TermsAt      marketplace.Instant // when that last happened
 	ComparedFrom marketplace.Instant // when this computer stopped using a version that compared no terms
+	PromisedFrom marketplace.Instant // the same for one that did not say when rent starts, or confirm changes
 
 	Introduction Introduction
 
@@ -174,6 +179,7 @@ type Details struct {
 	roomDetailsIn    marketplace.Ref  // stands for Email, if only the room has one
 	howToReach       string           // the lead, once it is confirmed
 	checkFrom        marketplace.Date // when the host can check the right to rent; zero if there is no need
+	needsCheck       bool             // even if one is recorded
 	lacksSafetyDates bool
 	needsElectrical  bool
 	takesLodgers     bool
@@ -215,7 +221,7 @@ func (a *Agreement) Describe(v marketplace.View) (err error) {
 	if a.InPerson, err = marketplace.AnswersInPerson(v, a.Person); err != nil {
 		return err
 	}
-	if (a.Stage == Confirmed || a.Stage == Cancelled) && a.GuestOrg != "" {
+	if (a.isConfirmed() || a.Stage == Cancelled) && a.GuestOrg != "" {
 		if a.howToReach, err = (leadAt{a.Lead, a.GuestOrg}).howToReach(v, a.LeadPhone); err != nil {
 			return err
 		}
@@ -243,6 +249,7 @@ func (a *Agreement) Describe(v marketplace.View) (err error) {
 		b = b.AsAgreed()
 		a.booking, a.arrived = b, b.ArrivedOn
 		a.jobs, a.aJob = jobsOf(b)
+		a.needsCheck = room.NeedsRightToRent(b)
 		if len(b.Earlier) > 0 {
 			a.rents = b.Rents()
 		}

@@ -5,7 +5,7 @@ const agreementIsAttached = "Your lodger agreement is attached. Please check it 
 // WithAgreement returns the notice as it reads with the lodger agreement attached. Only a host's first confirmation
 // can have it, and only if that names the guests, so that the email is already treated as private.
 func (n Notice) WithAgreement() (_ Notice, suits bool) {
-	confirms := n.Stage == Confirmed && !n.NeedsAnswer() && !n.knowsItIsConfirmed()
+	confirms := n.isConfirmed() && !n.NeedsAnswer() && !n.knowsItIsConfirmed()
 	hasLodger := n.takesLodgers && n.Tenancy == ""
 	n.Agreement = new(*n.Agreement)
 	n.hasAgreement = true

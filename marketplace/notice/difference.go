@@ -25,7 +25,8 @@ func isFromComparison(k marketplace.NoticeKey) bool { return k.Cause < 0 }
 func (a *Agreement) movedLanding(after marketplace.Instant) Landing {
 	for _, is := range a.Terms().Guests {
 		for _, was := range a.Heard.Guests {
-			if was.Guest != is.Guest || was.At.IsZero() || is.At.IsZero() || marketplace.LandedBy(max(was.At, is.At)) <= after {
+			isNoLoss := was.At.IsZero() && !a.comesStraight(is)
+			if was.Guest != is.Guest || isNoLoss || is.At.IsZero() || marketplace.LandedBy(max(was.At, is.At)) <= after {
 				continue
 			}
 			if was.At != is.At || was.Airport != is.Airport && (was.Airport != "" || a.Room.IsZero()) {
@@ -34,6 +35,22 @@ func (a *Agreement) movedLanding(after marketplace.Instant) Landing {
 		}
 	}
 	return Landing{}
+}
+
+func (a *Agreement) comesStraight(l Landing) bool {
+	return !a.Room.IsZero() && a.Stage == Confirmed && l.At.Date() >= a.Dates.From
+}
+
+// LacksLanding reports whether a host's last call or email left out a landing, as it does while the guest has another bed first.
+func (a *Agreement) LacksLanding() bool {
+	told, _ := a.LastTold().Recorded()
+	return !a.Room.IsZero() && slices.ContainsFunc(told.Guests, func(l Landing) bool { return l.At.IsZero() })
+}
+
+// firstNightDiffers reports whether a lead has kept the dates, or undone that, since the host heard of a late landing.
+func (a *Agreement) firstNightDiffers() bool {
+	was, is := a.Heard.FirstNight, a.FirstNight
+	return was.Undecided && is.Kept || was.Kept && is.Undecided
 }
 
 // RentDiffers reports whether a host's nights, total or payers are not as they heard. Naming the first payer is no difference.
@@ -83,6 +100,7 @@ func (a *Agreement) difference(others []Notice, now marketplace.Instant) (n Noti
 	switch moved := a.movedLanding(now); {
 	case !moved.At.IsZero() && (!a.GuestCame || a.People > 1):
 		n.Key.Kind, n.Due = kindMoved, cmp.Or(a.starts(), moved.At)
+		n.beforeUpgrade = n.beforeUpgrade || a.TermsAt < a.PromisedFrom && a.LacksLanding()
 		if a.GuestCame {
 			n.Due = moved.At
 		}
@@ -91,6 +109,7 @@ func (a *Agreement) difference(others []Notice, now marketplace.Instant) (n Noti
 		if !a.GuestCame && !a.isPast(now) && a.Heard.Nights != a.Stay.Nights() {
 			n.Due = a.starts()
 		}
+	case a.firstNightDiffers():
 	default:
 		return a.lastDifference(now)
 	}
@@ -122,6 +141,8 @@ func (n *Notice) differenceWords() wording {
 		w = wording{"Your total rent has changed", "We have recorded that this stay began on " + is.Nights.From.Long() + "."}
 	case was.Nights != is.Nights:
 		w.opening = "The stay is now from " + withNights(is.Nights) + "."
+	case was.Total == is.Total && n.Heard.OnlyNights:
+		w = wording{"Your booking has changed", thanksForAgreeing + " Please check who pays."}
 	case was.Total == is.Total:
 		w = wording{"Who pays your rent has changed", "The total rent is the same, but who pays it has changed."}
 	}

@@ -68,7 +68,7 @@ func TestThereIsNewsWhenTheTermsDifferFromThoseHeard(t *testing.T) {
 		"another airport":                   {[]edit{func(a *notice.Agreement) { a.Airport = "LGW" }}, landing},
 		"the first airport":                 {[]edit{noAirport}, ""},
 		"the same, for a driver":            {[]edit{noAirport, help(m.OfferPickup)}, landing},
-		"they heard no landing":             {[]edit{func(a *notice.Agreement) { a.Heard.Guests[0].At = 0 }}, ""},
+		"they heard no landing":             {[]edit{func(a *notice.Agreement) { a.Heard.Guests[0].At = 0 }}, landing},
 		"the guest has come":                {[]edit{later, stayed(0, 28), func(a *notice.Agreement) { a.People = 1 }}, ""},
 		"a sharer is still to come":         {[]edit{later, stayed(0, 28), sharers}, landing},
 		"help starts today instead":         {[]edit{help(m.OfferBuddy), starts(-3, 0)}, terms},

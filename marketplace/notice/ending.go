@@ -98,11 +98,26 @@ func (a *Agreement) closedChange(now marketplace.Instant) (n Notice, needed bool
 	return n, false
 }
 
+// receipt confirms a change that the host has accepted. It is only ever emailed by the relay.
+func (a *Agreement) receipt(now marketplace.Instant) (n Notice, needed bool) {
+	isLive := a.Stage == Confirmed || a.Staying
+	if len(a.Closed) == 0 || len(a.Changes) > 0 || !isLive || a.LeftEarly || a.state() != Waiting {
+		return n, false
+	}
+	c := a.Closed[len(a.Closed)-1]
+	n = Notice{arose: c.At, closed: c, Key: marketplace.NoticeKey{Kind: kindChangeMade, Cause: fingerprint(c.ID)}}
+	return n, n.isReceipt() && c.At >= max(now-NewsDays*day, a.PromisedFrom, a.Node.Since.Instant())
+}
+
+func (n *Notice) isReceipt() bool { return n.closed.Silence == news.TheirOwn && !n.closed.ByThem }
+
 func (a *Agreement) wasGiven(kind marketplace.TaskKind, cause int64) bool {
 	return slices.ContainsFunc(a.Given, func(g Given) bool {
 		return g.Key.Kind == kind && g.Key.Cause == cause && g.Outcome != marketplace.NoticeRefused
 	})
 }
+
+const thanksForAgreeing = "Thank you for agreeing to the change."
 
 const (
 	bookingStands = " The dates and weekly rent stay as they were."
@@ -118,6 +133,8 @@ func (n *Notice) endingWords() wording {
 		return n.departureWords()
 	case n.Key.Kind == kindTerms:
 		return n.differenceWords()
+	case n.isReceipt():
+		return wording{"Your booking has changed", thanksForAgreeing}
 	case n.Key.Kind == kindChangeMade:
 		return wording{"Your booking has changed", "We have agreed to the change that you asked for."}
 	case n.Key.Kind == kindChangeOff && slices.ContainsFunc(n.Closed, func(c news.Change) bool { return c.Kind == news.ChangeMade }):

@@ -39,6 +39,9 @@ type Heard struct {
 	Terms
 	At    marketplace.Instant
 	Exact bool // it was recorded. Otherwise it is worked out from the times of entries, which the teller may not have had
+
+	FirstNight marketplace.FirstNight // zero if it is not known
+	OnlyNights bool                   // they have since agreed to these nights, without hearing new shares
 }
 
 // Priced returns the terms with a stay's nights and money.

@@ -10,7 +10,7 @@ import (
 // OnHome reports whether the notice is news on the user's own Home. A question has its own task there, and a plan that is
 // going ahead has its own card, with the latest landing and contacts.
 func (n *Notice) OnHome(now marketplace.Instant) bool {
-	if !n.Own || !n.Current || n.LeftEarly || n.Stopped || n.NeedsAnswer() {
+	if !n.Own || !n.Current || n.LeftEarly || n.Stopped || n.NeedsAnswer() || n.isReceipt() {
 		return false
 	}
 	switch n.Key.Kind {
@@ -34,7 +34,7 @@ func HomeWords(all []Notice) (subject, text string) {
 	for _, n := range s.notices() {
 		openings = addNew(openings, block{n.wording().opening})
 		terms = addNew(terms, n.termsInBrief())
-		advice = addNew(advice, append(n.paidAlready(), n.adviceOnRent()...))
+		advice = addNew(advice, slices.Concat(n.paidAlready(), n.adviceOnRent(), n.whenRentStarts()))
 	}
 	return s.main.wording().subject, strings.Join(slices.Concat(openings, terms, advice), " ")
 }

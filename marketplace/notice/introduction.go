@@ -221,7 +221,7 @@ func (n *Notice) ToPassOn() string {
 	if start := n.Arrives; !start.IsZero() && n.Key.Kind != kindTerms && (n.Stage == Asked || n.Stage == Confirmed) {
 		lines = append(lines, "Your colleague’s arrival date is "+start.Long())
 	}
-	if n.Pays != "" && n.change == (Change{}) {
+	if n.Pays != "" && n.change == (Change{}) && !n.withholdsTerms() {
 		lines = append(lines, "Who pays: "+n.Pays)
 	}
 	if n.Stay != nil && n.change != (Change{}) {

@@ -121,7 +121,7 @@ func (a *Agreement) currentNotices(now marketplace.Instant) (all []Notice) {
 		mayBeStaying := a.Stage == Confirmed && a.isPast(now) && a.Dates.To > now.Date() // nobody has recorded the arrival
 		switch {
 		case a.OfTrust || !lasts && !restores && at <= now-NewsDays*day:
-		case a.Staying, mayBeStaying && (restores || newDetails[kind] != "" && at >= a.Upgraded):
+		case a.Staying, mayBeStaying && (restores || kind == kindConfirmed && a.Unconfirmed || newDetails[kind] != "" && at >= a.Upgraded):
 			add(kind, cause, Notice{arose: at})
 		case !a.isPast(now):
 			add(kind, cause, Notice{arose: at, Due: a.starts()})
@@ -146,7 +146,7 @@ func (a *Agreement) currentNotices(now marketplace.Instant) (all []Notice) {
 		add(marketplace.TaskAnswerRequest, 0, request)
 	case a.thinksCancelled():
 		tell(kindConfirmed, int64(a.heardCancelled()), a.heardCancelled())
-	case a.Stage == Confirmed:
+	case a.isConfirmed():
 		tell(kindConfirmed, 0, a.Since)
 	case a.Stage == Cancelled, a.Stage == Withdrawn:
 		if n, needed := a.ending(now); needed {
@@ -184,6 +184,9 @@ func (a *Agreement) currentNotices(now marketplace.Instant) (all []Notice) {
 		add(n.Key.Kind, n.Key.Cause, n)
 	}
 	if n, needed := a.difference(all, now); needed {
+		add(n.Key.Kind, n.Key.Cause, n)
+	}
+	if n, needed := a.receipt(now); needed {
 		add(n.Key.Kind, n.Key.Cause, n)
 	}
 	for _, c := range a.Changes {
@@ -323,7 +326,7 @@ func (n *Notice) reasonToCall(now marketplace.Instant) string {
 		n.Key.Kind == kindCorrected || n.Key.Kind == kindPayer || n.Key.Kind == kindTerms || n.closed.Agreed || n.closed.Cause == news.NightsTaken
 	late := n.chaseFrom()
 	switch {
-	case n.OfTrust:
+	case n.OfTrust, n.isReceipt():
 		return ""
 	case n.Key.Kind == kindIntroduction:
 		return n.reasonToIntroduce(now)

@@ -70,6 +70,9 @@ func Reminder(p *coming.Plan, now marketplace.Instant) Prompt {
 }
 
 func planBlocks(p *coming.Plan) (stay, payers block) {
+	if p.FirstNight.Undecided {
+		return block{p.FirstNight.ForHost()}, nil
+	}
 	details := Details{RoomTitle: p.RoomTitle, OnlyRoom: p.RoomTitle == "", Stay: p.Stay, Pays: strings.Join(p.Pays, " ")}
 	n := Notice{Agreement: &Agreement{Room: p.Room, Dates: p.Dates, Week: p.Week, Details: details}}
 	return n.stayBlocks()

@@ -6,6 +6,7 @@ import (
 
 	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
 )
 
 // stepNumber must not count as a sentence, or a reply could add those digits unnoticed.
@@ -20,6 +21,7 @@ func (n Notice) Wordings() string {
 		practiceLine, greeting(n.Name), own, n.howToAnswer("", n.Due+1), n.howToAnswer(linksAdvice, n.Due+1),
 		"Accept Decline", askForSafetyDates, askForElectrical, sayIfAbsent, keepPrivate, n.howToReach, stillGoAdvice, "I can still go", closing,
 		checkFlightNumber, askForContact, askForNumber, numberForDriver, latestDetails, agreementIsAttached,
+		marketplace.FirstNight{Undecided: true}.ForHost(), aboutTheDates, payment.NightsStayed,
 		strings.ReplaceAll(own, "(was ", "(instead of "), // as 0.7.0 puts it
 	}, signOff(n.ID, n.LeadName, n.LeadOrgName), n.rightToRent(), n.guestLines(false), n.whoToCall(), n.earlierWordings())
 	if !n.Room.IsZero() { // it may have been sent before the guest arrived or left
@@ -37,7 +39,7 @@ func (n *Notice) earlierWordings() block {
 		"You would meet them at the airport and take them to where they are staying.",
 		"Reply with “yes” or “no”, and a recruitment lead will record your answer.",
 		"We will only give the guest your address once you have accepted and we have confirmed the booking.",
-		willAsk, "The arrangements have not changed.", "Thank you. Your booking is confirmed.",
+		"We will ask you before changing the booked dates.", "The arrangements have not changed.", "Thank you. Your booking is confirmed.",
 		"To contact " + typed(cmp.Or(n.LeadName, "the recruitment lead")) + ", reply to this email.",
 		"1. By law, you must check each adult’s right to rent. See below.",
 		"The recruitment lead can help.", "Please tell us when you have done the check.",

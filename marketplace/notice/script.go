@@ -39,7 +39,7 @@ func (n *Notice) script(now marketplace.Instant, addStay func(*Script)) Script {
 	s.Whole = !hasNews && (n.Stage == Asked || n.Key.Kind == kindConfirmed || n.Key.Kind == kindIntroduction)
 	n.addGuests(&s)
 	switch {
-	case n.Stage == Cancelled || n.Stage == Withdrawn:
+	case n.Stage == Cancelled || n.Stage == Withdrawn || n.withholdsTerms():
 	case n.Room.IsZero():
 		n.addHelp(&s, now)
 	case n.NeedsAnswer() || n.Stage == Confirmed || n.Pays != "":

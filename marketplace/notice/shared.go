@@ -50,7 +50,7 @@ func (n *Notice) sharedWording(w wording) wording {
 	case n.Key.Kind == kindGuests:
 		w = wording{"The number of guests has changed", "The number of guests in this booking has changed."}
 	case n.Key.Kind == kindMoved && n.People > 1:
-		w.opening = "The landing time or airport has changed for one of your guests. " + willAsk
+		w.opening = "The landing time or airport has changed for one of your guests."
 	case n.Key.Kind == kindCancelled:
 		w = wording{"We still need your help, for fewer people", "One person no longer needs your help at this time."}
 	case n.Key.Kind == kindWithdrawn:

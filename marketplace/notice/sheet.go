@@ -275,6 +275,7 @@ func (n *Notice) Summary() string {
 		return what + "."
 	case n.Key.Kind == kindCorrected:
 		return what + ". " + n.corrected()
+	case n.withholdsTerms():
 	case !n.Room.IsZero():
 		stay := marketplace.BookingRow{Dates: cmp.Or(n.change.Dates, n.Dates), ArrivedOn: n.arrived}
 		if n.isAboutRentDue() {

@@ -39,6 +39,8 @@ func (n *Notice) stayBlocks() (stay, payers block) {
 	case n.Stage == Cancelled || n.Stage == Withdrawn:
 		stay.add("Dates", n.wholeStay(n.Dates))
 		return stay, nil
+	case n.withholdsTerms():
+		return stay, nil
 	}
 	rows := n.rows()
 	stay.addRows(rows.Arrives, rows.Leaves, rows.Rent, rows.Total, rows.Extra)

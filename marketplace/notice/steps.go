@@ -16,7 +16,7 @@ const (
 // steps lists what a confirmed host or driver has to do.
 func (n *Notice) steps() (heading string, steps []string) {
 	switch {
-	case n.Stage != Confirmed || n.NeedsAnswer():
+	case !n.isConfirmed() || n.NeedsAnswer():
 	case n.isOpenPickup():
 		return "What to do:", []string{agreeMeetingPoint, greetByName, n.whereTheAddressIs()}
 	case !n.Room.IsZero() && !n.knowsItIsConfirmed():
@@ -42,8 +42,14 @@ func (a *Agreement) stepsForHost() (heading string, steps []string) {
 	if a.isPaidByFinance() {
 		steps = append(steps, giveBankDetails)
 	}
+	if a.GuestCame {
+		return "If you have not already:", steps
+	}
 	return "Before they move in:", steps
 }
+
+// isConfirmed includes a stay that has begun, until its host has heard the confirmation.
+func (a *Agreement) isConfirmed() bool { return a.Stage == Confirmed || a.Unconfirmed }
 
 func (a *Agreement) knowsItIsConfirmed() bool {
 	return slices.ContainsFunc(a.Given, func(g Given) bool { return g.Key.Kind == kindConfirmed && g.Outcome != marketplace.NoticeRefused })

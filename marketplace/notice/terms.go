@@ -101,7 +101,7 @@ func (a *Agreement) onlyGuest() string {
 
 // headline says who is coming and when. It is empty if the landing puts the day in doubt.
 func (n *Notice) headline() string {
-	dayInDoubt := len(n.Changes) > 0 || !n.Moved.IsZero() || n.Key.Kind == kindMoved || n.flightChanged() || n.thinksCancelled()
+	dayInDoubt := len(n.Changes) > 0 || !n.Moved.IsZero() || n.Key.Kind == kindMoved || n.flightChanged() || n.thinksCancelled() || n.Unconfirmed
 	switch {
 	case n.Stage != Confirmed || n.NeedsAnswer() || dayInDoubt:
 	case n.isOpenPickup():

@@ -48,8 +48,6 @@ type wording struct{ subject, opening string }
 
 const latestDetails = "Here are the latest details. They replace any that we gave you before."
 
-const willAsk = "We will ask you before changing the booked dates."
-
 const numberFollows = "We do not email contact details, so the recruitment lead will phone you with the new number."
 
 const nightsTaken = "Some of the nights were already taken, so this request will not go ahead. Other bookings are not affected."
@@ -78,7 +76,7 @@ var forHosts = map[marketplace.TaskKind]wording{
 	kindWithdrawn: {"We no longer need your room", "We have withdrawn this request. You do not need to answer."},
 	kindCorrected: {"We have corrected a stay", "We have corrected our record of this stay. If it is wrong, please tell us."},
 	kindPayer:     {"Who pays your rent has changed", "We have changed who pays the rent for this booking. If this is a problem, please tell us."},
-	kindMoved:     {"Your guest's flight has changed", "Your guest's landing time or airport has changed. " + willAsk},
+	kindMoved:     {"Your guest's flight has changed", "Your guest's landing time or airport has changed."},
 }
 
 var forVolunteers = map[marketplace.TaskKind]wording{
@@ -109,7 +107,7 @@ func (n *Notice) wording() wording {
 		w.opening = "Could you meet a new colleague at the airport on " + weekday(n.pickupDay()) + "?"
 	}
 	if n.Key.Kind == kindMoved && !n.flies() {
-		w = wording{"Your guest's arrival has changed", "Your guest now arrives at a different time. " + willAsk}
+		w = wording{"Your guest's arrival has changed", "Your guest now arrives at a different time."}
 	}
 	if n.continues && n.Key.Kind == marketplace.TaskAnswerRequest {
 		w = wording{"Can your guest's booking continue?", marketplace.TakeOverWords + " Do you agree?"}
@@ -142,9 +140,6 @@ func (n *Notice) wording() wording {
 	}
 	w = cmp.Or(n.endingWords(), w)
 	w.opening += n.thanks()
-	if len(n.Changes) > 0 { // we have asked
-		w.opening = strings.Replace(w.opening, " "+willAsk, "", 1)
-	}
 	if n.Key.Reminder {
 		return wording{"Reminder: " + w.subject, "We have not recorded your answer yet. " + w.opening}
 	}

@@ -91,12 +91,12 @@ func (d *document) openParts(beds []bed, current int) {
 	if d.onScreen {
 		d.ifUnsafe()
 	}
-	d.helplines()
 	if current >= 0 && beds[current].stay != nil {
 		d.card("Your home and rent", "")
 		d.homeAndRent(beds[current].stay)
 		d.say("If anyone asks you for other money, speak to your recruitment lead before you pay.")
 	}
+	d.helplines()
 }
 
 func (d *document) foldedParts() {

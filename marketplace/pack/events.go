@@ -63,6 +63,9 @@ var calendarSteps = []event{
 func (p *Pack) events() []event {
 	lands := p.Arrival.At.Date()
 	landing := event{key: "landing", title: "You arrive", day: lands}
+	if len(p.stays) > 0 && marketplace.FirstNightFor(p.stays[0].Dates, &p.Journey).BeforeWork {
+		landing.day = min(lands, p.stays[0].Dates.From)
+	}
 	if p.flies() {
 		landing.title = "You land" + labelled(" at ", p.airportName())
 		if p.timed() {

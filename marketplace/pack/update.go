@@ -29,7 +29,8 @@ func (p *Pack) whatChanged() string {
 	add(sameRooms && (was.Nights != is.Nights || was.InAll != is.InAll), "the dates of your stay")
 	add(slices.ContainsFunc(p.stays, func(s stay) bool {
 		corrected, _ := s.Fold.LastSurprise()
-		return s.pay.ChangedSince(sent) || max(s.Fold.RentChangedAt, corrected.At) > sent.Instant()
+		_, share := s.pay.Parts()
+		return share.Rent > 0 && was.InAll != is.InAll || s.pay.ChangedSince(sent) || max(s.Fold.RentChangedAt, corrected.At) > sent.Instant()
 	}), "what you pay")
 	if !p.hasArrived() {
 		add(was.Lands != is.Lands || was.Airport != is.Airport, "your arrival")
@@ -71,14 +72,17 @@ func (p *Pack) termsNow() string {
 	}
 	var lines []string
 	for _, s := range p.stays {
-		lines = append(lines, "Your room: "+s.pay.Rows(payment.ToGuest).Nights.String())
+		rows := s.pay.Rows(payment.ToGuest)
+		lines = append(lines, "Your room: "+rows.Nights.String())
+		if rows.Guest != (payment.Row{}) {
+			lines = append(lines, rows.Rent.String())
+		}
+		for _, row := range rows.Payers() {
+			lines = append(lines, row.String(), row.Note)
+		}
+		lines = append(lines, s.openPayment())
 	}
-	cost, between := p.cost(false), " "
-	if slices.ContainsFunc(p.stays, func(s stay) bool { return !s.pay.Recorded() }) {
-		between = ". "
-	}
-	lines = append(lines, "You pay: "+join(between, cost[:2]...))
-	return join("\n", append(lines, cost[2:]...)...) + "\n\nIf this is not what you expected, please reply and tell us."
+	return join("\n", append(lines, p.cost(false)[2:]...)...) + "\n\nIf this is not what you expected, please reply and tell us."
 }
 
 // Mailto returns the email that goes with the pack, as a link and as text. A link cannot attach the files.

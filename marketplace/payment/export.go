@@ -234,5 +234,9 @@ func (m *Month) beforePaying() (all []string) {
 
 // ForAgreement returns what an agreement says about paying.
 func (s Stay) ForAgreement() report.Payment {
-	return report.Payment{Sentences: s.Sentences(), Deposit: s.Deposit, AskWhen: s.WhenIsOpen()}
+	sentences := s.Sentences()
+	if s.OnlyNightsStayed() != nil { // the trust does not sign it, so "we" would mean the host and guest
+		sentences = append(sentences, "The trust only pays for the nights stayed, unless it agrees otherwise.")
+	}
+	return report.Payment{Sentences: sentences, Deposit: s.Deposit, AskWhen: s.WhenIsOpen()}
 }

@@ -36,6 +36,20 @@ const (
 // GiveBankDetails is for a host who reads it in Settle, which never stores them.
 const GiveBankDetails = "Ask the lead how to give finance your bank details, if you have not already."
 
+// What a host needs to know before they accept a stay, and after they accept a change.
+const (
+	NightsStayed   = "The trust only pays for the nights stayed, unless we agree otherwise."
+	AmendAgreement = "Please amend your agreement with your guest."
+)
+
+// OnlyNightsStayed returns [NightsStayed] if the trust pays any of the rent.
+func (s Stay) OnlyNightsStayed() []string {
+	if trust, _ := s.Parts(); trust == (Part{}) {
+		return nil
+	}
+	return []string{NightsStayed}
+}
+
 // voice is how sentences name the guest and the host.
 type voice struct{ pays, host, nothing, deposit string }
 

@@ -87,10 +87,13 @@ var differences = map[string]func(*mailing){
 		p.do(p.lead, stale)
 		p.sends("who pays it has changed", "Trust pays: £280")
 	},
-	"a change that she agreed to is no news": func(p *mailing) {
+	"a change that she agreed to is confirmed by email, and nobody phones": func(p *mailing) {
 		p.extend()
 		p.sends("Extra rent: £98 from the guest, who pays you directly")
 		p.do(p.founder, m.AnswerChange{Booking: p.booking, Agree: true})
+		p.wait(2)
+		p.equal(p.tasksOf(p.lead, "telephone"), 0)
+		p.sends("Thank you for agreeing", "Guest pays: £98")
 		p.saysNothing()
 	},
 	"a new payer reprices a question that is still open": func(p *mailing) {

@@ -188,7 +188,8 @@ func (a *asking) releasedAt(ctx context.Context, r release, g expectedGuest) (ma
 
 // introduceByLead adds the details that a lead has to pass on. Another trust's leads have those in the request.
 func (a *asking) introduceByLead(ctx context.Context, g *notice.Agreement) error {
-	if g.Introduction.Version == "" && max(g.NumberAt, g.NameAt, g.LeadNumberAt).IsZero() || g.Introduction.Guests != nil || g.Introduction.Unreadable {
+	isNeeded := g.Introduction.Version != "" || g.Unconfirmed || !max(g.NumberAt, g.NameAt, g.LeadNumberAt).IsZero()
+	if !isNeeded || g.Introduction.Guests != nil || g.Introduction.Unreadable {
 		return nil
 	}
 	guests, err := a.expectedGuests(ctx, g.ID)

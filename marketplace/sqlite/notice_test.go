@@ -157,7 +157,7 @@ var mailings = map[string]func(*mailing){
 		p.day(28)
 		p.do(p.lead, m.MarkArrived{Booking: stay, On: p.dates.From})
 		p.do(p.founder, m.CorrectBooking{Booking: stay, Dates: m.Range{From: p.dates.From + 1}, Agreed: true})
-		expect.Len(p.t, p.due(), 0)
+		p.sends("Please check who pays", "Guest pays: £424.29")
 		slept := m.Range{From: p.dates.From + 2, To: p.dates.From + 16}
 		p.do(p.host, m.MarkLeft{Booking: stay, On: slept.To}) // or the news would be left to a lead
 		p.do(p.lead, m.CorrectBooking{Booking: stay, Dates: slept})

@@ -64,24 +64,6 @@ func (a *asking) unrecordedNights(ctx context.Context, f marketplace.NightsFilte
 // arrivalOverdue is [marketplace.Booking.ArrivalOverdue] for a booking b. Its argument is today.
 const arrivalOverdue = "b.state = {booking: confirmed} AND b.starts < ?"
 
-// lateLandings returns the earliest landing of each such booking, if that is after its first night. Someone who is kept
-// from a guest does not learn of theirs.
-func (a *asking) lateLandings(ctx context.Context) (map[marketplace.ID]marketplace.Instant, error) {
-	all := map[marketplace.ID]marketplace.Instant{}
-	return all, a.each(ctx, `SELECT b.id, min(v.at) AS lands FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
-			CROSS JOIN aggregate g ON g.subject = p.arrival CROSS JOIN arrival v ON v.arrival = g.id
-		WHERE `+arrivalOverdue+` AND p.left_on IS NULL GROUP BY b.starts, b.booking HAVING lands / 86400 > b.starts`,
-		[]any{a.today}, func(scan scanner) error {
-			var booking marketplace.ID
-			var lands marketplace.Instant
-			err := scan(&booking, &lands)
-			if !a.mask.alters(booking) {
-				all[booking] = lands
-			}
-			return err
-		})
-}
-
 // eachOverdueStay gives the past nights of bookings whose arrival is overdue, as if they were slept. It reuses Persons.
 func (a *asking) eachOverdueStay(ctx context.Context, since marketplace.Date, take func(marketplace.Stay)) error {
 	landings, err := a.lateLandings(ctx)

@@ -156,10 +156,14 @@ func (a *asking) stayPlans(ctx context.Context, condition string, args ...any) (
 	return all, err
 }
 
-// landingFor returns zero instead of a landing that does not affect a host, because the guest stays somewhere else first.
+// landingFor returns zero instead of a landing that does not affect a host, because the guest stays somewhere else first
+// or it is only their first working day.
 func (a *asking) landingFor(ctx context.Context, guest marketplace.ID, lands marketplace.Instant, firstNight marketplace.Date) (
 	marketplace.Instant, error,
 ) {
+	if forWork, err := a.onlyStartsWork(ctx, guest, lands); err != nil || forWork {
+		return 0, err
+	}
 	if lands.IsZero() || marketplace.NightOf(lands) >= firstNight { // no other bed can come first
 		return lands, nil
 	}
@@ -194,6 +198,9 @@ func (a *asking) fillPlanGuests(ctx context.Context, p *coming.Plan) (err error)
 		if err == nil && p.State == coming.Confirmed && !g.Lands.IsZero() {
 			err = a.fillPickup(ctx, p, g)
 		}
+	}
+	if err == nil && len(p.Guests) > 0 {
+		p.FirstNight, err = a.firstNight(ctx, p.ID, p.Dates, p.Guests[0].Lands, 0)
 	}
 	return err
 }

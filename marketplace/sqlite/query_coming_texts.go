@@ -28,7 +28,7 @@ func (s *taskSource) WhoPays(booking marketplace.ID) []string {
 	pay, err := s.a.whoPays(s.ctx, booking)
 	s.keep(err)
 	room, _ := s.Booking(booking)
-	return pay.ForReader(room != nil && room.HostPerson() == s.a.me.Person)
+	return append(pay.ForReader(room != nil && room.HostPerson() == s.a.me.Person), pay.OnlyNightsStayed()...)
 }
 
 // TermsAfter prices a change for a task's text.
@@ -248,7 +248,7 @@ func (a *asking) fillWhoPays(ctx context.Context, g *notice.Agreement) error {
 		return err
 	}
 	mayHaveChanged := !g.PayerAt.IsZero() || g.RentDiffers() || !g.TermsAt.IsZero() && !pay.HasLeft()
-	if g.Stage == notice.Asked || g.Stage == notice.Confirmed || mayHaveChanged {
+	if g.Stage == notice.Asked || g.Stage == notice.Confirmed || g.Unconfirmed || mayHaveChanged {
 		g.Pays = strings.Join(pay.ForReader(true), " ")
 	}
 	if !pay.Booking.IsZero() {

@@ -3,6 +3,7 @@ package sqlite
 import (
 	"cmp"
 	"context"
+	"math"
 	"slices"
 
 	"settle.example/settle/internal/feature/rentpaid"
@@ -35,6 +36,22 @@ func (a *asking) readUnsettled(ctx context.Context, payers map[marketplace.ID]ma
 		times = append(times, [2]any{booking, int64(at)})
 	}
 	return collectMap[marketplace.ID, marketplace.Instant](ctx, a, unsettledStays, []any{a.now - notice.NewsDays*day, list(times)})
+}
+
+// readUnconfirmed finds the new stays that began before their hosts heard the confirmation. An imported stay that was
+// already under way, or a guest's second booking of a room, is no news.
+func (a *asking) readUnconfirmed(ctx context.Context) (map[marketplace.ID]bool, error) {
+	upgraded, err := a.upgradedFor(ctx, settingPromisesFrom)
+	if err != nil {
+		return nil, err
+	}
+	return collectMap[marketplace.ID, bool](ctx, a, `SELECT b.id, 1 FROM booking b
+		WHERE b.state IN ({booking: confirmed, arrived}) AND b.confirmed_at >= ?1 AND b.ends > ?2
+			AND iif(b.arrived_on > 0, b.arrived_on >= b.starts, b.starts < ?2)
+			AND NOT EXISTS (SELECT 1 FROM notice WHERE about = b.id AND kind = 'confirmed' AND outcome IN ({notice: mailed, phoned}))
+			AND NOT EXISTS (SELECT 1 FROM booking_person p CROSS JOIN booking e ON e.booking = p.booking
+				WHERE p.arrival = b.arrival AND e.room = b.room AND e.arrived_on > 0 AND e.booking <> b.booking)`,
+		[]any{max(upgraded, a.now-notice.NewsDays*day), a.today})
 }
 
 // fillSharers gives a shared booking each guest's landing.
@@ -80,7 +97,8 @@ func hearingAt(clock marketplace.Clock) hearing {
 func (a *asking) fillHeard(ctx context.Context, g *notice.Agreement, moved marketplace.Instant) error {
 	isLive := g.Stage == notice.Accepted || g.Stage == notice.Confirmed || g.Stage == notice.Over && g.GuestCame
 	isUnsettled, hasLanding := !g.TermsAt.IsZero(), !g.Lands.IsZero() || !g.Arrives.IsZero()
-	if !isLive || g.OfTrust || !isUnsettled && (moved.IsZero() || !hasLanding) {
+	hasNewLanding := hasLanding && (!moved.IsZero() || g.FirstNight.ForHost() != "" || g.LacksLanding())
+	if !isLive || g.OfTrust || !isUnsettled && !hasNewLanding {
 		return nil
 	}
 	// What her host has heard since a stop would show her new plans to a lead who is kept from her.
@@ -95,10 +113,15 @@ func (a *asking) fillHeard(ctx context.Context, g *notice.Agreement, moved marke
 	if isUnsettled {
 		err = a.fillEarlierRent(ctx, g, &heard)
 	}
-	if g.TermsAt = max(g.TermsAt, moved); heard.Guests == nil && err == nil {
+	g.TermsAt = max(g.TermsAt, moved)
+	if heard.Guests == nil && err == nil {
 		err = a.fillEarlierLandings(ctx, g, &heard)
 	}
-	if g.Heard = heard.Heard; heard.Exact { // a later call by someone who had not heard of it is what made the difference
+	if err == nil && heard.Exact && heard.At >= g.PromisedFrom {
+		heard.FirstNight, err = a.firstNight(ctx, g.ID, g.Dates, g.Lands, heard.clock)
+	}
+	g.Heard = heard.Heard
+	if heard.Exact { // a later call by someone who had not heard of it is what made the difference
 		g.TermsAt = max(g.TermsAt, heard.At)
 	}
 	return cmp.Or(err, a.leaveOldRent(ctx, g))
@@ -137,9 +160,10 @@ func (a *asking) fillEarlierLandings(ctx context.Context, g *notice.Agreement, h
 	return nil
 }
 
-// arrivalAsOf folds an arrival's earlier entries. It is nil if there were none.
+// arrivalAsOf folds an arrival's earlier entries, or all of them if then is zero. It is nil if there were none.
 func (a *asking) arrivalAsOf(ctx context.Context, guest marketplace.ID, then marketplace.Clock) (*marketplace.Arrival, error) {
-	entries, err := entriesWhere(ctx, a.querier, "aggregate = "+numberOf+" AND +outcome = {outcome: applied} AND +clock <= ?", guest, then)
+	entries, err := entriesWhere(ctx, a.querier, "aggregate = "+numberOf+" AND +outcome = {outcome: applied} AND +clock <= ?",
+		guest, cmp.Or(then, math.MaxInt64))
 	if err != nil || len(entries) == 0 {
 		return nil, err
 	}
@@ -158,31 +182,45 @@ func (a *asking) fillEarlierRent(ctx context.Context, g *notice.Agreement, heard
 	if b == nil {
 		return err
 	}
-	then, isRecorded := heard.clock, !heard.Nights.To.IsZero()
+	isRecorded := !heard.Nights.To.IsZero()
 	if isRecorded && b.Trail[len(b.Trail)-1].At < heard.At {
 		return nil
 	}
 	stored, err := entriesWhere(ctx, a.querier, "aggregate = "+numberOf, g.Room)
+	if err != nil {
+		return err
+	}
 	entries := foldable(stored)
+	nightsAt, sharesAt := heard.clock, heard.clock
 	for _, e := range entries {
 		_, author := a.sys.StandingOf(e.Ref)
 		byHost := !g.Person.IsZero() && author.Person == g.Person
-		if e.Clock <= then || !b.ShowsHostTerms(e, byHost) {
+		if e.Clock <= nightsAt || !b.ShowsHostTerms(e, byHost) {
 			continue
 		}
-		if then, isRecorded = e.Clock, false; byHost { // the booking's page has the landings too
-			*heard = hearingAt(then)
+		nightsAt = e.Clock
+		if byHost || !b.WasAlreadyAgreed(e) || e.Clock.Instant() < g.PromisedFrom {
+			sharesAt, isRecorded = e.Clock, false
+		}
+		if byHost { // the booking's page has the landings too
+			*heard = hearingAt(e.Clock)
 		}
 	}
-	if err != nil || isRecorded {
-		return err
+	priceAsOf := func(then marketplace.Clock) {
+		room, _ := marketplace.FoldRoom(a.sys, slices.DeleteFunc(slices.Clone(entries), func(e *marketplace.Entry) bool { return e.Clock > then }))
+		if room == nil {
+			return
+		}
+		if was, found := room.BookingByID(g.ID); found {
+			heard.Terms, heard.Exact = heard.Priced(pay.AsOf(then).Of(was.AsAgreed())), false
+		}
 	}
-	room, _ := marketplace.FoldRoom(a.sys, slices.DeleteFunc(entries, func(e *marketplace.Entry) bool { return e.Clock > then }))
-	if room == nil {
-		return nil
+	if !isRecorded {
+		priceAsOf(sharesAt)
 	}
-	if was, found := room.BookingByID(g.ID); found {
-		heard.Terms, heard.Exact = heard.Priced(pay.AsOf(then).Of(was.AsAgreed())), false
+	if shares := heard.Shares; nightsAt > sharesAt {
+		priceAsOf(nightsAt)
+		heard.Shares, heard.OnlyNights = shares, true
 	}
 	return nil
 }

@@ -68,6 +68,7 @@ func (a *asking) noticesForUser(ctx context.Context, rows []notice.Agreement) ([
 		ended := g.Stage == notice.Cancelled || g.Stage == notice.Withdrawn || g.Departure.EndsStay() // they must hear of that
 		g.ForCoordinator = stopped && ended && !a.me.Roles.Has(marketplace.RoleCoordinator)
 		if g.Stopped = stopped && !ended; g.Stopped { // they are not told of new plans, so no lead should read those out
+			g.FirstNight = marketplace.FirstNight{}
 			g.Lands, g.Moved, g.NumberAt, g.NameAt, g.Sharers, g.Heard = 0, 0, 0, 0, nil, notice.Heard{}
 		} else if err := a.fillNote(ctx, g); err != nil {
 			return nil, err
@@ -167,10 +168,14 @@ func (a *asking) fillGiven(ctx context.Context, all []notice.Agreement) error {
 	if err != nil {
 		return err
 	}
+	promised, err := a.upgradedFor(ctx, settingPromisesFrom)
+	if err != nil {
+		return err
+	}
 	given, tries, err := a.noticesAndTries(ctx, ids)
 	for i := range all {
 		g := &all[i]
-		g.HeardCancelled, g.Upgraded, g.ComparedFrom = misled[g.ID], upgraded, compared
+		g.HeardCancelled, g.Upgraded, g.ComparedFrom, g.PromisedFrom = misled[g.ID], upgraded, compared, promised
 		g.Given, g.Unanswered = given[g.ID], tries[g.ID]
 		g.LeftEarly = g.HasUntoldDeparture()
 	}
@@ -199,7 +204,7 @@ func (a *asking) replaceStoppedLeads(ctx context.Context, all []notice.Agreement
 // whether any organisation will do. Bookings also take the stays that have a new payer or number, the supply that has hosts,
 // the oldest day of a departure, and the roles of hosts whose departures concern the user at any trust.
 const (
-	changeIsNews = "c.deadline > ?4 AND (c.state <> {change: in_effect} OR c.side = {side: host})"
+	changeIsNews = "c.deadline > ?4"
 	hasNewChange = "EXISTS (SELECT 1 FROM change c WHERE c.booking = b.booking AND " + changeIsNews + ")"
 
 	// An import requests and confirms a booking at the same moment. So does a phone call, but its host counts as told.
@@ -281,6 +286,11 @@ func (a *asking) bookingAgreements(ctx context.Context, about marketplace.ID, ar
 		return nil, err
 	}
 	changed = slices.Concat(changed, slices.Collect(maps.Keys(payers)), slices.Collect(maps.Keys(numbers)), slices.Collect(maps.Keys(unsettled)))
+	unconfirmed, err := a.readUnconfirmed(ctx)
+	if err != nil {
+		return nil, err
+	}
+	changed = slices.AppendSeq(changed, maps.Keys(unconfirmed))
 	var overseen marketplace.Roles
 	if a.me.Roles.Has(marketplace.RoleCoordinator) { // a trust's only lead may be the host
 		overseen = marketplace.RoleLead | marketplace.RoleCoordinator
@@ -316,6 +326,7 @@ func (a *asking) bookingAgreements(ctx context.Context, about marketplace.ID, ar
 			g.Delivery = map[marketplace.Instant]delivery.Progress{}
 		} else if !suspended {
 			g.NumberAt, g.NameAt = numbers[g.ID].number, numbers[g.ID].name
+			g.Unconfirmed = unconfirmed[g.ID] && g.Departure.On.IsZero()
 		}
 		if !hasNews { // it stays news until it has reached them
 			hasNews, err = a.fillDelivery(ctx, &g)
@@ -339,6 +350,9 @@ func (a *asking) bookingAgreements(ctx context.Context, about marketplace.ID, ar
 		}
 		if err == nil && g.People > 1 {
 			err = a.fillSharers(ctx, &g)
+		}
+		if err == nil {
+			g.FirstNight, err = a.firstNight(ctx, g.ID, g.Dates, g.Lands, 0)
 		}
 		all = append(all, g)
 		return err

@@ -36,6 +36,7 @@ func TestBusyWeeks(t *testing.T) {
 		w.play()
 		w.changeUnrecordedStays()
 		w.checkSealedKinds()
+		w.upsetFirstNights()
 		w.forgetGuests()
 		checkMovesCostNothing(w.t, w.Rand, w.coordinator.store, w.clock, "RTP") // no always-on computer takes its calendars
 	})

@@ -51,13 +51,14 @@ var notDrawn = map[string]string{
 		safety.CarryVisit membermerge.decided`,
 	"it writes what drawn commands write": `demo.changeDays listroom.newRoom listroom.changeInHome intake.noted intake.watched
 		reimport.Undo marketplace.TakeBack marketplace.undoDates reply.saveMessage marketplace.AcceptExpired region.moveToArea
-		resident.Start listroom.addHost matching.afterMatch`,
+		listroom.addHost matching.afterMatch`,
 	"it writes nothing of its own": `demo.failed marketplace.Preview intake.memberLists intake.inspection markettest.looking
 		markettest.deciding resident.RefuseExpired rentpaid.CheckAndExport`,
 	"it only records that something was read":                   "accesslog.MarkRead accesslog.Export intake.laterAnswers payment.List",
 	"the simulated year runs it, because it needs whole months": "payment.markPaid payment.markPayee payment.paidOutside",
 	"TestRentClerk runs it, because it needs whole months":      "rentpaid.MarkNet",
 	"changeUnrecordedStays draws it from a task":                "movedin.Stayed movedin.Never",
+	"upsetFirstNights draws it":                                 "resident.Start",
 	"no promise depends on a photo":                             "marketplace.AddPhoto marketplace.RemovePhoto",
 	"only a guardian can read what it writes":                   "marketplace.SealLetter",
 	"it is about an organisation or a region": `marketplace.SetCap marketplace.SetRetention marketplace.NameGuardian speakup.Details

@@ -114,6 +114,7 @@ func (w *week) hear(about m.ID, words string) {
 	}
 	w.learn(about, plan)
 	w.learn(about, landingsIn(words))
+	w.learn(about, rentStartIn(words))
 	w.learn(about, terms)
 }
 

@@ -128,6 +128,7 @@ func (w *week) checkTold() {
 	for _, b := range w.stays() {
 		w.compare(b.ID, w.beliefs[b.ID], w.truthOfStay(b))
 		w.checkLandings(b)
+		w.checkPromised(b)
 		if c, isOpen := b.OpenChange(w.now()); isOpen && b.LeftOn.IsZero() {
 			w.compare(b.ID, w.proposals[b.ID], w.termsOf(b.After(c, w.today())))
 		}

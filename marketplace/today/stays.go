@@ -57,12 +57,12 @@ func (r *reader) addArrival(b booking) {
 	r.addForBooking(b, marketplace.TaskMarkArrived, startOf(night), func(row marketplace.BookingRow) text {
 		on := night
 		if b.forGuest {
-			on = marketplace.DayAtDoor(night, r.ArrivalRow(b.Arrival).At)
+			on = max(stay.AtDoor(night), marketplace.DayAtDoor(night, r.ArrivalRow(b.Arrival).At))
 		}
 		return text{
 			title:  fmt.Sprintf("Did %s arrive on %s?", row.AllGuests(), on.Long()),
 			detail: fmt.Sprintf("Record whether they arrived at %s. Their nights will not be counted until you do.", row.RoomTitle),
-			also:   r.doubtAbout(b.Booking),
+			also:   sentences(stay.First().AsAgreed(), r.doubtAbout(b.Booking)),
 		}
 	})
 }

@@ -169,7 +169,7 @@ func (e *Event) describe(stay *probable.Stay, b *marketplace.BookingDetail, now 
 	}
 	guests := cmp.Or(plural.And(b.GuestNames()), b.Guest)
 	if e.Kind == Check {
-		e.On = min(marketplace.DayAtDoor(cmp.Or(b.ArrivedOn, e.On), stay.Lands()), now.Date())
+		e.On = min(stay.AtDoor(cmp.Or(b.ArrivedOn, e.On)), now.Date())
 		e.Words = guests + " was checked by " + cmp.Or(b.HostName, "the host") + " on " + e.On.Long()
 		return
 	}
@@ -183,9 +183,9 @@ func (e *Event) describe(stay *probable.Stay, b *marketplace.BookingDetail, now 
 	}
 	_, doubt := probable.Begun(stay, b) // an arrival can be recorded before its first night has passed
 	e.Doubt = cmp.Or(doubt, stay.LateLanding())
-	day := marketplace.DayAtDoor(e.On, stay.Lands())
+	day := stay.AtDoor(e.On)
 	if e.Words = guests + " arrived at “" + b.RoomTitle + "” on " + day.Long(); day != e.On {
-		e.Note = "Their landing is after midnight, so their first night is " + e.On.Long() + "."
+		e.Note = cmp.Or(stay.First().AsAgreed(), "Their landing is after midnight, so their first night is "+e.On.Long()+".")
 	}
 }
 

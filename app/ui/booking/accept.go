@@ -52,6 +52,7 @@ func (s *screen) toAgree() fyne.CanvasObject {
 	if rows.Trust.Value != rows.Total.Value && rows.Guest.Value != rows.Total.Value { // or else the payer's row gives it
 		facts = append(facts, factOf(rows.Total))
 	}
+	rows.Trust.Note = strings.TrimSpace(strings.Join(s.b.pay.OnlyNightsStayed(), " ") + " " + rows.Trust.Note)
 	for _, row := range rows.Payers() {
 		facts = append(facts, s.payerFact(rows, row))
 	}

@@ -102,6 +102,9 @@ func (s *screen) refuseForHost(change marketplace.ID) {
 func (s *screen) agree(c *marketplace.BookingChange) {
 	form := s.acceptance(c)
 	form.Content = []fyne.CanvasObject{s.termsAfter(c)}
+	if s.isHost() {
+		form.Content = append(form.Content, paragraph(payment.AmendAgreement))
+	}
 	for _, warning := range s.b.beforeAgreeing {
 		form.Content = append(form.Content, xwidget.NewText(xwidget.Strong, warning))
 	}

@@ -42,8 +42,11 @@ const maxCorrectionDays = 731
 // arrived asks for the day of arrival, preset to the probable one.
 func (s *screen) arrived() {
 	last := s.today()
-	d, on := s.dayField("When did they arrive?", "Enter the date of their first night. If they arrived after midnight, enter "+
-		"the day before.", last-maxCorrectionDays, last,
+	question, hint := "When did they arrive?", "Enter the date of their first night. If they arrived after midnight, enter the day before."
+	if first := s.b.plan.FirstNight; first.Kept {
+		question, hint = "First night to count", first.AsAgreed()+" A later date lowers the rent."
+	}
+	d, on := s.dayField(question, hint, last-maxCorrectionDays, last,
 		min(max(s.b.Dates.From, s.b.firstNight), marketplace.NightOf(s.now())))
 	ui.ActForm{
 		Title: "Record that " + s.guest() + " arrived", Verb: "Record arrival", Cancel: "Not yet",

@@ -198,8 +198,12 @@ func (s *hosting) stayCard(p *ownpage.Page, b stay, rooms []marketplace.RoomRow)
 	}
 	suspended := slices.ContainsFunc(rooms, func(r marketplace.RoomRow) bool { return r.Room == b.Room && r.State == marketplace.RoomSuspended })
 	view := buttonTo(s.desk, xwidget.Quiet, "View booking", ui.ToID(ui.PageBooking, b.Booking))
+	terms := termRows(b.terms)
+	if b.plan.FirstNight.Undecided { // so is the total
+		terms = parts.Rows(parts.Terms(b.terms.Leaves, b.terms.Rent)...)
+	}
 	return parts.Card(parts.Head(b.title(s.desk.Now(), suspended), strings.Join(notes, " · "), report, view),
-		ownpage.Warning(b.plan.Changes()...), termRows(b.terms), parts.Sentences(ownpage.Facts(b.details()...)...))
+		ownpage.Warning(b.plan.Changes()...), terms, parts.Sentences(ownpage.Facts(b.details()...)...))
 }
 
 // title only says that someone is coming or staying while nothing puts that in doubt.

@@ -27,7 +27,7 @@ func (s *Stay) Absence(nights marketplace.Range) Absence {
 	// A shared room's rent is due while any of its guests is there.
 	switch all := s.allGuests; {
 	case s.isOwn():
-	case all(stillToLand):
+	case all(stillToLand) && !s.First().BeforeWork:
 		return Absence{"Their arrival date is now " + s.Lands().Date().Long() + ".", marketplace.CorrectionWay(s.Booking)}
 	case all(isElsewhere):
 		return s.departure(nights)

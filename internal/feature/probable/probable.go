@@ -49,9 +49,20 @@ func (s *Stay) Lands() (first marketplace.Instant) {
 	return first
 }
 
-// FirstNight returns the night on which the stay probably began.
-func (s *Stay) FirstNight() marketplace.Date {
-	return marketplace.ProbableFirstNight(s.Dates, s.Lands())
+// First says when the stay probably began, and why.
+func (s *Stay) First() marketplace.FirstNight {
+	return marketplace.FirstNightFor(s.Dates, s.Journeys...)
+}
+
+// FirstNight returns that night.
+func (s *Stay) FirstNight() marketplace.Date { return s.First().On }
+
+// AtDoor returns the day on which the guests reached the room, if rent counts from a night.
+func (s *Stay) AtDoor(night marketplace.Date) marketplace.Date {
+	if first := s.First(); first.On == night {
+		return first.AtDoor
+	}
+	return marketplace.DayAtDoor(night, s.Lands())
 }
 
 // isOwn reports whether the reader is the host. No doubt may show them that their guest is unhappy or means to leave.
@@ -62,7 +73,9 @@ func (s *Stay) isOwn() bool { return !s.Host.IsZero() && s.Host == s.Reader }
 func Begun(s *Stay, b *marketplace.BookingDetail) (begun bool, doubt string) {
 	shown := *b
 	oneIsOnTime := len(s.Journeys) > 1 && s.Lands().Date() == s.Dates.From
-	if s.isOwn() || b.Gap.Cause == marketplace.CauseMoved && (s.FirstNight() > s.Dates.From || oneIsOnTime) { // that night allows for a delay
+	first := s.First()
+	allowsForDelay := first.On > s.Dates.From || first.Kept || first.BeforeWork || oneIsOnTime
+	if s.isOwn() || b.Gap.Cause == marketplace.CauseMoved && allowsForDelay {
 		shown.Gap = marketplace.Gap{}
 	}
 	doubt = cmp.Or(BookingDoubt(&shown), s.Doubt())
@@ -96,10 +109,14 @@ const NotMet = "They were not met at the airport."
 // NotMovedIn is the doubt after a lead has recorded that answer.
 func NotMovedIn(by marketplace.Date) string { return "They had not moved in by " + by.Long() + "." }
 
-// LateLanding says when the guests were due, if that is over a day after the booking's first night.
+// LateLanding says when the guests were due, if that is too late for the booking's first night and nobody has kept it.
 func (s *Stay) LateLanding() string {
-	if day := s.Lands().Date(); day > s.Dates.From+1 {
+	const settlingIn = 7 // days between moving in and starting work
+	switch first, day := s.First(), s.Lands().Date(); {
+	case first.Undecided:
 		return "They were not due to arrive until " + day.Long() + "."
+	case first.BeforeWork && !first.Kept && day > s.Dates.From+settlingIn:
+		return "Their first working day is not until " + day.Long() + "."
 	}
 	return ""
 }
@@ -110,9 +127,9 @@ func (s *Stay) landingDoubt() string {
 	switch lands := s.Lands(); {
 	case lands.IsZero():
 		return "Settle cannot check when they arrived."
-	case marketplace.LandsFrom(lands) > s.Now:
+	case marketplace.LandsFrom(lands) > s.Now && !s.First().BeforeWork:
 		return "They are not due to have arrived yet."
-	case s.LateLanding() != "" && s.FirstNight() == s.Dates.From: // they landed after the last night
+	case s.LateLanding() != "" && s.FirstNight() == s.Dates.From: // there is no likelier night
 		return s.LateLanding()
 	case notInBy > s.FirstNight():
 		return NotMovedIn(notInBy)

@@ -60,9 +60,15 @@ func (c Start) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	}
 	was := marketplace.ArrivalSeen{Facts: a.Facts.Unsealed(fields), Personal: marketplace.PersonalOf(fields)}
 	next := was
-	if next.Facts.At = Landing(c.FirstDay, a.Facts.At.Date()); ownHome {
-		next.Facts.At = Landing(c.FirstDay, 0)
+	firstNight := a.Facts.At.Date()
+	earlier, err := v.BookedElsewhere(a.ID, marketplace.Range{From: firstNight - 2, To: firstNight - 1}, marketplace.ID{})
+	if err != nil {
+		return nil, err
 	}
+	if ownHome || a.OnlyStartsWork() && !earlier.IsZero() { // the old working day would pass for a late first night
+		firstNight = 0
+	}
+	next.Facts.At = Landing(c.FirstDay, firstNight)
 	DropFlight(&next.Facts, &next.Personal)
 	change := marketplace.ChangeArrival{Arrival: c.Arrival, Facts: next.Facts, Personal: &next.Personal, Was: &was}
 	drafts, err := marketplace.Batch{Commands: append([]marketplace.Command{RefuseExpired(next.Facts), change}, Mark(c.Arrival, c.FirstDay)...)}.Decide(v)

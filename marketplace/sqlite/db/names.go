@@ -26,7 +26,7 @@ var sets = map[string]map[string]int{
 	"outcome":   {"applied": int(marketplace.Applied), "waiting": int(marketplace.Waiting)},
 	"part":      {"owed": int(oplog.Owed), "expired": int(oplog.PastDate), "present": int(oplog.Present)},
 	"gap":       {"bed": int(marketplace.GapBed), "pickup": int(marketplace.GapPickup)},
-	"notice":    {"mailed": int(marketplace.NoticeMailed), "refused": int(marketplace.NoticeRefused)},
+	"notice":    {"mailed": int(marketplace.NoticeMailed), "phoned": int(marketplace.NoticePhoned), "refused": int(marketplace.NoticeRefused)},
 	"reason": {
 		"host_unwell": int(marketplace.ReasonHostUnwell), "home_repairs": int(marketplace.ReasonHomeRepairs),
 		"host_unavailable": int(marketplace.ReasonHostUnavailable), "safety": int(marketplace.ReasonSafety),

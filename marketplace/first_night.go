@@ -1,0 +1,107 @@
+package marketplace
+
+import "slices"
+
+// FirstNight is when a booking's rent starts, unless an arrival is recorded. The export, the calls and the host's
+// notices all use it, so that a host is paid what they are told.
+type FirstNight struct {
+	On     Date
+	AtDoor Date // when the first guest reaches the room
+
+	Undecided  bool // they land late, so rent starts when they come
+	Kept       bool // they are due late, but a lead has kept the booked dates
+	BeforeWork bool // a guest is in the UK, and only their first working day is known
+}
+
+// guestDue is what one guest's record says about when they come.
+type guestDue struct {
+	at            Instant
+	kept, forWork bool
+}
+
+// firstNightOf decides whether a landing has moved the first night. The first guest to come decides for a shared room.
+func firstNightOf(booked Range, guests []guestDue) FirstNight {
+	var lands Instant
+	for i, g := range guests {
+		if i == 0 || g.at < lands {
+			lands = g.at
+		}
+	}
+	first := FirstNight{On: booked.From, AtDoor: DayAtDoor(booked.From, lands)}
+	first.BeforeWork = slices.ContainsFunc(guests, func(g guestDue) bool { return g.forWork })
+	if !landsLate(booked.From, lands) {
+		return first
+	}
+	first.Kept = slices.ContainsFunc(guests, func(g guestDue) bool { return g.kept && g.at.Date() == lands.Date() })
+	if first.BeforeWork {
+		return first
+	}
+	if NightOf(lands) >= booked.To { // nobody would sleep there at all
+		return FirstNight{On: booked.From, AtDoor: booked.From, Undecided: true}
+	}
+	first.AtDoor, first.Undecided = lands.Date(), !first.Kept
+	if first.Undecided {
+		first.On = NightOf(lands)
+	}
+	return first
+}
+
+// landsLate allows a day, because a room is often booked from the night before.
+func landsLate(firstNight Date, lands Instant) bool { return lands.Date() > firstNight+1 }
+
+func (a *Arrival) due() guestDue {
+	return guestDue{a.Facts.At, a.ArrangedFor(GapAstray), a.OnlyStartsWork()}
+}
+
+// FirstNightOf returns the first night of some guests' booking.
+func FirstNightOf(booked Range, guests ...*Arrival) FirstNight {
+	all := make([]guestDue, len(guests))
+	for i, a := range guests {
+		all[i] = a.due()
+	}
+	return firstNightOf(booked, all)
+}
+
+// FirstNightFor is [FirstNightOf] for a caller who has their journeys.
+func FirstNightFor(booked Range, guests ...*Journey) FirstNight {
+	all := make([]guestDue, len(guests))
+	for i, j := range guests {
+		all[i].at = j.Lands
+		if j.plan.arrival != nil {
+			all[i] = j.plan.arrival.due()
+		}
+	}
+	return firstNightOf(booked, all)
+}
+
+// FirstNight is as booked if a guest's record cannot be read.
+func (b *Booking) FirstNight(v View) FirstNight {
+	var guests []*Arrival
+	for _, id := range b.Guests() {
+		a, err := v.Arrival(id)
+		if err != nil {
+			return FirstNightOf(b.Dates)
+		}
+		guests = append(guests, a)
+	}
+	return FirstNightOf(b.Dates, guests...)
+}
+
+// ForHost says when rent starts. It is empty if the guest comes on the first night.
+func (f FirstNight) ForHost() string {
+	switch {
+	case f.Undecided:
+		return "Rent starts on the night your guest comes."
+	case f.Kept && !f.BeforeWork:
+		return "Rent still counts from " + f.On.Time().Format("2 January") + "."
+	}
+	return ""
+}
+
+// AsAgreed is for whoever records the arrival. It is empty unless the dates were kept.
+func (f FirstNight) AsAgreed() string {
+	if !f.Kept {
+		return ""
+	}
+	return "Rent counts from " + f.On.Time().Format("2 January") + ", as agreed."
+}

@@ -1,0 +1,99 @@
+package notice
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
+)
+
+// A landing that no longer fits its booking puts the host's rent in doubt, until a lead agrees new dates or keeps the old ones.
+
+const aboutTheDates = "We will contact you about the dates."
+
+// withholdsTerms reports whether the booked dates and total would mislead. Other news of the rent still has to give them.
+func (n *Notice) withholdsTerms() bool {
+	hasMoved := n.Key.Kind == kindMoved || !n.Moved.IsZero() || n.firstNightDiffers()
+	return n.FirstNight.Undecided && hasMoved && !n.NeedsAnswer() && !n.RentDiffers() && n.PayerAt.IsZero()
+}
+
+func (n *Notice) whenRentStarts() []string {
+	words := n.FirstNight.ForHost()
+	replacesKept := n.FirstNight.Kept && n.change.Dates.From > n.Dates.From
+	switch {
+	case words == "" || replacesKept || n.Stage == Cancelled || n.Stage == Withdrawn:
+		return nil
+	case n.withholdsTerms() && len(n.Changes) == 0:
+		words += " " + aboutTheDates
+	}
+	return []string{words}
+}
+
+// NeedsNewDates reports whether a call about a landing should also settle the booking's dates.
+func (n *Notice) NeedsNewDates() bool {
+	if n.Room.IsZero() || n.Call == "" || n.Key.Kind != kindMoved || len(n.Changes) > 0 || len(n.landings()) > 1 {
+		return false
+	}
+	return !n.FirstNight.Kept && marketplace.NightOf(n.Lands) != n.Dates.From && n.Lands.Date() != n.Dates.From
+}
+
+// DatesScript asks a host for dates that have not been saved, or to keep the present ones.
+func (a Agreement) DatesScript(dates marketplace.Range, now marketplace.Instant) Script {
+	n := Notice{Agreement: &a, Key: marketplace.NoticeKey{Kind: marketplace.TaskAnswerChange}, change: Change{Dates: dates, Asked: now}}
+	question, rows := n.changeQuestion(GivenName(a.Guest)), n.rows()
+	also := slices.Concat(n.amendAgreement(), n.laterCheck(now))
+	if dates == a.Dates {
+		question = "Can you keep the room for " + GivenName(a.Guest) + "?"
+		also = []string{marketplace.FirstNight{On: dates.From, Kept: true}.ForHost()}
+	}
+	s := Script{Opening: "Ask: “" + question + "”"}
+	s.add("Arrives", weekday(a.Lands.Date()), a.Landing())
+	s.add("Leaves", weekday(dates.To), "")
+	rows.Trust.Note = ""
+	if rows.NoPayer != (payment.Row{}) {
+		s.Rows = append(s.Rows, rows.Total)
+	}
+	s.Rows = append(s.Rows, rows.Payers()...)
+	s.add("Also", strings.Join(also, " "), "")
+	return s
+}
+
+// changeQuestion asks for a change by what matters most in it.
+func (n *Notice) changeQuestion(who string) string {
+	was, next := n.Dates, cmp.Or(n.change.Dates, n.Dates)
+	switch later := int(next.From - was.From); {
+	case next == was:
+		return "Can we change the rent?"
+	case cmp.Or(n.change.Week, n.Week) != n.Week:
+		return "Can we change the dates and the rent?"
+	case later > 0:
+		return "Can " + who + " come " + plural.Of(later, "day") + " later?"
+	case later < 0:
+		return "Can " + who + " come " + plural.Of(-later, "day") + " sooner?"
+	case next.To > was.To:
+		return "Can " + who + " stay " + plural.Of(int(next.To-was.To), "more night") + "?"
+	}
+	return "Can the stay end on " + weekday(next.To) + "?"
+}
+
+// laterCheck is for a change that would make a right to rent check too early.
+func (n *Notice) laterCheck(now marketplace.Instant) []string {
+	if n.change.Dates.From <= n.Dates.From || !n.needsCheck {
+		return nil
+	}
+	from := n.change.Dates.From - marketplace.RightToRentWindow(now.Date())
+	if n.folded().OldestCheck() >= from {
+		return nil
+	}
+	return []string{"Do the right to rent check on or after " + from.Time().Format("2 January") + "."}
+}
+
+// ToldTerms is [Agreement.Told] for a call that gave only the dates and money, and perhaps the landing.
+func (a *Agreement) ToldTerms(now marketplace.Instant, withLanding bool) marketplace.RecordNotices {
+	return slices.DeleteFunc(a.Told(now), func(g marketplace.NoticeGiven) bool {
+		return g.Key.Kind != kindTerms && (g.Key.Kind != kindMoved || !withLanding)
+	})
+}

@@ -94,7 +94,8 @@ func (c MoveBooking) finish(v View) ([]Draft, error) {
 	if leads && to.State == StateAccepted {
 		steps = append(steps, ConfirmBooking{Booking: to.ID, KeepOthers: true})
 	}
-	if firstNight := cmp.Or(c.On, today); leads && old.State == StateArrived && to.ArrivedOn.IsZero() {
+	firstNight := max(cmp.Or(c.On, today), to.Dates.From) // the new host has agreed to no earlier night
+	if leads && old.State == StateArrived && to.ArrivedOn.IsZero() && firstNight <= today {
 		steps = append(steps, MarkArrived{Booking: to.ID, On: firstNight})
 	}
 	for _, step := range steps {
@@ -108,7 +109,10 @@ func (c MoveBooking) finish(v View) ([]Draft, error) {
 
 // waysToMove never ends a booking while the guest still needs its nights, or keeps it for weeks before they land.
 func (b *Booking) waysToMove(v View, to *Booking) []Way {
-	today, lands := DateOf(v.Now()), b.firstLanding(v)
+	today, lands := DateOf(v.Now()), b.FirstLanding(v)
+	if !b.ArrivedOn.IsZero() {
+		lands = 0
+	}
 	confirm := Way{Label: "Confirm new booking", Do: ConfirmBooking{Booking: to.ID}}
 	switch {
 	case b.isDueToMove(to, today):
@@ -124,21 +128,6 @@ func (b *Booking) waysToMove(v View, to *Booking) []Way {
 		shorten.Dates.From, label = NightOf(lands), "Propose new dates"
 	}
 	return []Way{confirm, {Label: label, Do: shorten, Replaces: b.Dates}}
-}
-
-// firstLanding returns when the first of the guests lands. It is zero if they have moved in, or if that is not known.
-func (b *Booking) firstLanding(v View) (first Instant) {
-	if !b.ArrivedOn.IsZero() {
-		return 0
-	}
-	for _, guest := range b.Guests() {
-		a, err := v.Arrival(guest)
-		if err != nil {
-			return 0
-		}
-		first = min(cmp.Or(first, a.Facts.At), a.Facts.At)
-	}
-	return first
 }
 
 // TakeOverWay returns how the trust that a booking's guests have moved to can take it over.

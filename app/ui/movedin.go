@@ -175,7 +175,7 @@ func newMovedInRow(desk Desk, q movedin.Question) *movedInRow {
 	}
 	r := &movedInRow{question: q, outcome: xwidget.NewLiveText(xwidget.Strong, "")}
 	r.choice = xwidget.NewRadioGroup(options, func(xwidget.Option) { r.update() })
-	r.field = xwidget.NewField("Did "+q.Guests+" move in to "+q.Room+"?", q.Stake(), r.choice)
+	r.field = xwidget.NewField(q.Words(), q.Stake(), r.choice)
 	r.came = newPastDay(desk, "First night", "", q.Nights.From)
 	r.left = newPastDay(desk, "When did they leave?", "Only continue once they have left, because the host will see this.", q.Nights.To)
 	r.box = xwidget.VBox(look.Space16, r.field, r.came.field, r.left.field, r.outcome)

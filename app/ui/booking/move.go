@@ -175,6 +175,9 @@ func (f *moveForm) update() {
 	for _, row := range rows.Payers() {
 		facts = append(facts, f.s.payerFact(rows, row))
 	}
+	if f.mayBeThere() && !f.isStaying() && next.Dates.From < f.s.today() { // the day of the move is only asked later
+		facts = []parts.Fact{{Label: "New stay", Value: "From the day they move, to " + rows.Nights.To.Short(), Detail: rows.Rent.Value}}
+	}
 	f.terms.Objects = []fyne.CanvasObject{parts.Rows(facts...)}
 	f.body.Refresh()
 }
@@ -213,5 +216,5 @@ func (f *moveForm) outcome() string {
 	case !f.mayBeThere() && f.s.b.State == marketplace.StateAccepted:
 		return "The old booking has not changed. The new room is only held until " + f.s.b.Deadline.String() + "."
 	}
-	return "The new room is booked, and the old stay has not changed. Home will remind you to record the move."
+	return "The new room is booked, and the old booking has not ended. Home will remind you to record the move."
 }

@@ -40,7 +40,7 @@ func PlanFor(command marketplace.Command, answers []Answer) (Plan, error) {
 		case !a.No || !a.forLead:
 		case a.isShared && a.effect != cancelling && a.effect != moving && a.effect != postponing: // the others may have come
 		default:
-			p.Last = append(p.Last, Never{Booking: a.Booking, Cancel: a.effect == replacing})
+			p.Last = append(p.Last, Never{Booking: a.Booking, Cancel: a.effect == replacing && !a.keeps})
 		}
 	}
 	return p, nil

@@ -31,10 +31,12 @@ const (
 type Question struct {
 	Uncounted
 	Guests, Room string
+	Host         string // empty if there is none, or they are the one who is asked
 
 	effect  effect
 	forLead bool  // a host's "no" is not recorded, so the lead still checks
 	forHost bool  // who may also be a lead
+	keeps   bool  // the command must leave this booking as it is
 	refusal error // of a blocked command
 }
 
@@ -129,15 +131,15 @@ func (f *finder) examineFact(command marketplace.Command, fact marketplace.Fact)
 		}
 	case *marketplace.BookingRequested:
 		if _, confirms := command.(marketplace.BookOwnRoom); confirms {
-			return f.askAboutOtherRooms(fact.Facts.People, fact.Facts.Dates, marketplace.ID{})
+			return f.askAboutOtherRooms(fact.Facts.People, fact.Facts.Dates, marketplace.ConfirmBooking{})
 		}
 	case *marketplace.BookingConfirmed:
-		if _, isSaved := command.(marketplace.ConfirmBooking); isSaved {
+		if confirm, isSaved := command.(marketplace.ConfirmBooking); isSaved {
 			_, b, err := bookingOf(f.view, fact.Booking)
 			if err != nil {
 				return err
 			}
-			return f.askAboutOtherRooms(b.Guests(), b.Dates, b.ID)
+			return f.askAboutOtherRooms(b.Guests(), b.Dates, confirm)
 		}
 	}
 	return nil
@@ -151,16 +153,16 @@ func unlessClosing(command marketplace.Command, otherwise effect) effect {
 	return otherwise
 }
 
-func (f *finder) askAboutOtherRooms(guests []marketplace.ID, nights marketplace.Range, except marketplace.ID) error {
+func (f *finder) askAboutOtherRooms(guests []marketplace.ID, nights marketplace.Range, c marketplace.ConfirmBooking) error {
 	for _, guest := range guests {
-		other, err := f.view.BookedElsewhere(guest, nights, except)
+		other, err := f.view.BookedElsewhere(guest, nights, c.Booking)
 		if err != nil {
 			return err
 		}
 		if other.IsZero() {
 			continue
 		}
-		if err := f.ask(other, Question{effect: replacing}); err != nil {
+		if err := f.ask(other, Question{effect: replacing, keeps: c.KeepOthers}); err != nil {
 			return err
 		}
 	}
@@ -178,10 +180,14 @@ func (f *finder) ask(booking marketplace.ID, q Question) error {
 	if asked || !b.ArrivalOverdue(f.today) || !hosts && !leads {
 		return nil
 	}
+	clearance, err := room.Clearance(f.view)
+	if err != nil || q.keeps && clearance.Stopped { // its host must see nothing until the guest is out
+		return err
+	}
 	past := marketplace.Range{From: b.Dates.From, To: min(b.Dates.To, f.today)}
 	nights := past
 	if room.HostPerson() != f.view.Actor().Person { // a host may be kept from the guest's new plans
-		nights.From = max(past.From, marketplace.NightOf(b.FirstLanding(f.view)))
+		nights.From = max(past.From, earliestNight(f.view, b))
 	}
 	if nights.Nights() <= 0 {
 		if q.effect != blocked {
@@ -203,8 +209,24 @@ func (f *finder) ask(booking marketplace.ID, q Question) error {
 	if title := words[marketplace.FieldTitle]; title != "" {
 		q.Room = "“" + title + "”"
 	}
+	if host := f.view.System().Persons[room.HostPerson()]; host != nil && !q.forHost { // rooms often have the same title
+		name, err := f.view.Text(host.Name)
+		if err != nil {
+			return err
+		}
+		q.Host = name[marketplace.FieldName]
+	}
 	f.found = append(f.found, q)
 	return nil
+}
+
+// earliestNight returns the first night that can count. Kept nights only do once the guest has had the chance to come.
+func earliestNight(v marketplace.View, b *marketplace.Booking) marketplace.Date {
+	first, landed := b.FirstNight(v), marketplace.NightOf(b.FirstLanding(v))
+	if first.BeforeWork || first.Kept && landed < cmp.Or(b.EndedAt, marketplace.InstantOf(v.Now())).Date() {
+		return min(first.On, landed)
+	}
+	return landed
 }
 
 func bookingOf(v marketplace.View, id marketplace.ID) (*marketplace.Room, *marketplace.Booking, error) {
@@ -217,6 +239,14 @@ func bookingOf(v marketplace.View, id marketplace.ID) (*marketplace.Room, *marke
 		return nil, nil, marketplace.Errorf(marketplace.NotFound, "Settle cannot find this booking. Check the list of bookings.")
 	}
 	return room, b, nil
+}
+
+// Words is the question itself.
+func (q Question) Words() string {
+	if q.Host == "" {
+		return "Did " + q.Guests + " move in to " + q.Room + "?"
+	}
+	return "Did " + q.Guests + " move in with " + q.Host + "?"
 }
 
 // NeedsLeavingDate reports whether the command itself says that a guest has gone.
@@ -243,7 +273,7 @@ func (q Question) IfYes() string {
 
 // IfNo is IfYes for "no".
 func (q Question) IfNo() string {
-	if q.effect == replacing && !q.isShared {
+	if q.effect == replacing && !q.isShared && !q.keeps {
 		return "That booking will be cancelled, and its host will see this."
 	}
 	return ""

@@ -49,7 +49,7 @@ func DoubtAbout(v marketplace.View, c Candidate) (*Doubt, error) {
 		return nil, err
 	}
 	today := marketplace.DateOf(v.Now())
-	earliest := max(marketplace.NightOf(b.FirstLanding(v)), c.Denied)
+	earliest := max(earliestNight(v, b), c.Denied)
 	dropped := postponed(b, earliest)
 	nights := marketplace.Range{From: cmp.Or(dropped.From, max(b.Dates.From, earliest)), To: min(b.Dates.To, today)}
 	isReplaced := !c.NextRoom.IsZero() && c.NextRoom < b.Dates.To

@@ -18,6 +18,7 @@ import (
 	"fyne.io/fyne/v2/container"
 
 	"settle.example/settle/app/internal/autobackup"
+	"settle.example/settle/app/internal/bookcall"
 	"settle.example/settle/app/internal/fault"
 	"settle.example/settle/app/internal/handover"
 	"settle.example/settle/app/internal/tray"
@@ -317,7 +318,7 @@ func (a *App) enter(start opened) {
 	a.shell = ui.New(ui.Options{
 		Window: a.window, Store: a.store, Finder: a.store, Work: a.shellWork, Me: start.me, Reference: start.reference, Now: a.now, Makers: a.screens(), Settings: start.settings,
 		Dress: a.chooseAppearance, Invitation: func(path string) error { return invitation(path, start.me.System) },
-		LeaveDemo: leaveDemo, Counted: a.counted, ConcernsWaiting: concernsWaiting(a.store, a.now),
+		LeaveDemo: leaveDemo, Counted: a.counted, ConcernsWaiting: concernsWaiting(a.store, a.now), CallAboutDates: bookcall.Dates(a.store),
 	}, route)
 	if start.demo {
 		a.shareDemo()

@@ -78,6 +78,11 @@ var situations = map[string]func(*randomUser) m.ID{
 		u.addArrival()
 		return u.addRoom(u.addMember(m.RoleHost))
 	},
+	"late-flight": func(u *randomUser) m.ID {
+		early := m.Range{From: u.stay().From - 3, To: u.stay().To}
+		request := m.RequestBooking{Room: u.addRoom(u.addMember(m.RoleHost)), Arrivals: []m.ID{u.addArrival()}, Dates: early}
+		return u.act(m.BookByPhone{Request: &request})
+	},
 	"host-asked": func(u *randomUser) m.ID {
 		host := u.addMember(m.RoleHost)
 		u.act(m.SetContact{Person: host, Email: new("sam@example.org")})

@@ -44,6 +44,8 @@ type Options struct {
 	Dress     func(theme string) // applies a theme, with the contrast and text size in Settings
 	// Invitation runs in the background. It returns advice as an error if a file is an invitation, else nil.
 	Invitation func(path string) error
+	// CallAboutDates shows the dialog for the function of that name. It may be nil.
+	CallAboutDates func(desk Desk, booking marketplace.ID, otherwise func())
 	// LeaveDemo replaces the shell with the start page. It is nil except in the demo.
 	LeaveDemo func()
 	// Counted is told the number of tasks each time they are counted. It may be nil.

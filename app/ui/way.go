@@ -70,7 +70,7 @@ func follow(desk Desk, w marketplace.Way) {
 		return
 	}
 	if c, ok := w.Do.(marketplace.ProposeChange); ok && c.Dates.Valid() {
-		newDatesForm(desk, c, w.Replaces).Show(desk)
+		CallAboutDates(desk, c.Booking, func() { desk.Go(ChangeDates(c.Booking, c.Dates)) })
 		return
 	}
 	if form, ok := formFor(desk, w); ok {
@@ -327,7 +327,7 @@ func doneToast(c marketplace.Command) string {
 		return "Your request has been saved and is waiting for the host’s reply."
 	case marketplace.Arrange:
 		if c.Gap == marketplace.GapAstray {
-			return "You have kept these dates."
+			return DatesKept
 		}
 		return "You have recorded that the bed was arranged outside Settle."
 	case marketplace.ProposeChange:

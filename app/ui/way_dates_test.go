@@ -14,14 +14,10 @@ import (
 
 func TestNewDatesAreShownBeforeTheyAreSent(t *testing.T) {
 	desk, first := uitest.New(t), m.NewDate(2027, 1, 4)
-	way := m.Way{Do: m.ProposeChange{Dates: m.Range{From: first + 3, To: first + 31}}, Replaces: m.Range{From: first, To: first + 28}}
-	ui.WayButtons(desk, []m.Way{way})[0].(*xwidget.Button).Tapped(nil)
+	change := m.ProposeChange{Booking: m.ID{1}, Dates: m.Range{From: first + 3, To: first + 31}}
+	ui.WayButtons(desk, []m.Way{{Do: change}})[0].(*xwidget.Button).Tapped(nil)
 	expect.Len(t, desk.Done, 0)
-	form := desk.Dialogs[0]
-	uitest.Wants(t, form.Content, "booked from 4 January 2027 to 1 February 2027", "Change it to 4 February 2027")
-	uitest.All[*xwidget.RadioGroup](form.Content)[0].TypedKey(&fyne.KeyEvent{Name: fyne.KeyDown})
-	form.Verbs[1].Do()
-	expect.Equal(t, desk.Done[0].(m.ProposeChange).Dates, m.Range{From: first + 3, To: first + 28})
+	expect.Equal(t, desk.Routes[0], ui.ToID(ui.PageBooking, m.ID{1}).Set("do", "change").Set("arrive", "2027-01-07").Set("leave", "2027-02-04"))
 }
 
 func TestASavedFileCanBeOpenedButNotByUndo(t *testing.T) {

@@ -107,9 +107,8 @@ func (c *call) declined() { c.end("You have recorded that " + c.who + " declined
 
 const requestWaits = "The request has been saved. You can record their answer on the Requests page."
 
-// withRequest closes the dialog, and passes on the request if a lead still has to deliver it.
-func (c *call) withRequest(id marketplace.ID, then func(*notice.Notice)) {
-	c.end(requestWaits)
+// withNotice passes on the request or news, if a lead still has to deliver it.
+func (c *call) withNotice(id marketplace.ID, then func(*notice.Notice)) {
 	read := func(ctx context.Context) (*notice.Notice, error) { return phonecall.Open(ctx, c.source, id) }
 	deskwork.Load(c.desk, &c.latest, read, func(n *notice.Notice) {
 		if n != nil && n.NeedsCall() {
@@ -119,12 +118,16 @@ func (c *call) withRequest(id marketplace.ID, then func(*notice.Notice)) {
 }
 
 func (c *call) noAnswer(id marketplace.ID) {
-	c.withRequest(id, func(n *notice.Notice) { c.desk.Act(n.NoAnswer(), "", nil) })
+	c.end(requestWaits)
+	c.withNotice(id, func(n *notice.Notice) { c.desk.Act(n.NoAnswer(), "", nil) })
 }
 
 func (c *call) emailInstead(id marketplace.ID) {
-	c.withRequest(id, func(n *notice.Notice) { standing.EmailNotice(c.desk, n, nil) })
+	c.end(requestWaits)
+	c.withNotice(id, c.writeEmail)
 }
+
+func (c *call) writeEmail(n *notice.Notice) { standing.EmailNotice(c.desk, n, nil) }
 
 func canEmail(a *notice.Agreement) bool { return a.Email != "" && !a.Contact.MailOff }
 

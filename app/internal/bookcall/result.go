@@ -75,9 +75,15 @@ func (c *call) nextForGuest() fyne.CanvasObject {
 		c.desk.Go(ui.FindVolunteer(match.Need{Arrival: g.Arrival, Kind: marketplace.OfferPickup}))
 	}}
 	meet := quiet(pickupform.Label, func() { pickup.Open(c.desk, c.source) })
-	next.Add(xwidget.Inset(look.Space8, 0, 0, 0, xwidget.NewRule()))
-	next.Add(xwidget.Row(look.Space8, xwidget.Grow(xwidget.NewText(xwidget.Muted, "Next for "+name)), meet))
+	next.Objects = nextFor(name, meet)
 	return next
+}
+
+func nextFor(guest string, button fyne.CanvasObject) []fyne.CanvasObject {
+	return []fyne.CanvasObject{
+		xwidget.Inset(look.Space8, 0, 0, 0, xwidget.NewRule()),
+		xwidget.Row(look.Space8, xwidget.Grow(xwidget.NewText(xwidget.Muted, "Next for "+guest)), button),
+	}
 }
 
 // emailDetails leaves the call open, because no email has the guest's number.

@@ -78,6 +78,17 @@ func (s *screen) addBooking(n *need, b marketplace.BookingRow) {
 	}
 }
 
+// firstBooking returns the earliest booking whose host is waiting for the guest, or zero.
+func (s *screen) firstBooking() marketplace.ID {
+	var first marketplace.BookingRow
+	for _, b := range s.detail.Bookings {
+		if b.State.In(marketplace.StateAccepted, marketplace.StateConfirmed) && b.Dates.From < cmp.Or(first.Dates.From, marketplace.MaxDate) {
+			first = b
+		}
+	}
+	return first.Booking
+}
+
 func (s *screen) bookingLink(b marketplace.BookingRow) fyne.CanvasObject {
 	return xwidget.NewLink(cmp.Or(b.RoomTitle, "View booking"), func() { s.desk.Go(ui.ToID(ui.PageBooking, b.Booking)) })
 }

@@ -81,7 +81,8 @@ func (s *screen) addCheck(n *need, words string, f fix) {
 func (s *screen) fixFor(code string) fix {
 	switch code {
 	case "host_not_told":
-		return s.opens("Tell the host", ui.HostsAnswers().Set("text", s.detail.Name).Set("then", "back"))
+		tell := s.opens("Tell the host", ui.HostsAnswers().Set("text", s.detail.Name).Set("then", "back"))
+		return fix{tell.label, func() { ui.CallAboutDates(s.desk, s.firstBooking(), tell.do) }}
 	case "driver_not_told":
 		return s.opens("Tell the driver", ui.VolunteerRequests().Set("text", s.detail.Name).Set("then", "back"))
 	case "room_refused":

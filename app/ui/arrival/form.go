@@ -441,5 +441,8 @@ func (f *form) saveThen(next func(added marketplace.ID)) {
 	s.desk.Try(f.unlessExpired(f.withFirstDay(f.withResidence(change))), saved, func(marketplace.Receipt) {
 		s.form = nil
 		s.load()
+		if facts.At != f.was.Facts.At {
+			ui.CallAboutDates(s.desk, s.firstBooking(), func() {})
+		}
 	}, f.refused)
 }

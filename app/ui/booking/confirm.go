@@ -25,6 +25,9 @@ func (s *screen) openIfAsked() {
 	switch _, guest := s.sides(); {
 	case first == "correct" && len(s.slips()) > 0:
 		s.correct(s.slips())
+	case first == "change" && s.can(marketplace.ActPropose):
+		s.change()
+		s.newDates = marketplace.Range{}
 	case first == "payer" && s.b.pay.MayChange:
 		standing.EditWhoPays(s.desk, s.b.pay)
 	case first == "accept" && s.can(marketplace.ActAccept) && !s.b.AwaitsGuest:

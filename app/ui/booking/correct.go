@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
+	"settle.example/settle/app/internal/bookcall"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -14,6 +15,8 @@ import (
 	"settle.example/settle/internal/feature/correction"
 	"settle.example/settle/internal/feature/ownroom"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/payment"
 )
 
 const (
@@ -26,7 +29,7 @@ type correctionForm struct {
 	*screen
 	choice          *xwidget.RadioGroup
 	wrong           *xwidget.Field
-	agreed          *xwidget.CheckBox
+	agreed, readOut *xwidget.CheckBox
 	parts           map[string]slipPart // by the label of their slip
 	fields          []*xwidget.Field    // of all the parts
 	inputs, outcome *fyne.Container
@@ -66,6 +69,7 @@ func (s *screen) newCorrection(question string, slips []slip) *correctionForm {
 	f.choice = xwidget.NewRadioGroup(options, func(xwidget.Option) { f.chosen() })
 	f.wrong = xwidget.NewField(question, "", f.choice)
 	f.agreed = xwidget.NewCheckBox("The host has already agreed to this", func(bool) { f.preview() })
+	f.readOut = xwidget.NewCheckBox("I have read this to the host", nil)
 	return f
 }
 
@@ -82,6 +86,9 @@ func (f *correctionForm) open(form ui.ActForm) {
 
 // saved says what is still to happen, and opens the booking that has taken this one's place, if there is one.
 func (f *correctionForm) saved(marketplace.Receipt) {
+	if source, ok := f.data.(notice.Source); ok && f.readOut.Checked {
+		bookcall.RecordTerms(f.desk, source, f.id, 0, func() {})
+	}
 	ui.Load(f.desk.Work(), &f.previews, func(ctx context.Context) (marketplace.BookingDetail, error) {
 		return f.data.BookingDetail(ctx, f.id)
 	}, func(d marketplace.BookingDetail, _ error) {
@@ -137,6 +144,7 @@ func (f *correctionForm) command() marketplace.Command {
 func (f *correctionForm) preview() {
 	source, canPreview := f.data.(caution.Source)
 	c, ready := f.read(false)
+	f.readOut.SetChecked(false) // the figures are about to change
 	pay := f.b.pay
 	ui.Load(f.desk.Work(), &f.previews, func(ctx context.Context) (*correction.Preview, error) {
 		if !ready || !canPreview {
@@ -197,6 +205,10 @@ func (f *correctionForm) showOutcome(c marketplace.CorrectBooking, p correction.
 	}
 	for _, note := range p.Notes {
 		f.outcome.Add(xwidget.NewText(xwidget.Muted, note))
+	}
+	if shares := p.NewShares(); c.Agreed && shares != nil && !f.changesAlone() && !c.Reinstate {
+		f.outcome.Add(bookcall.Script(notice.Script{Opening: "Say: “" + payment.AmendAgreement + "”", Rows: shares}))
+		f.outcome.Add(f.readOut)
 	}
 }
 

@@ -67,6 +67,9 @@ func (f *correctionForm) nightsField() (*xwidget.Field, func(*marketplace.Correc
 	input := xwidget.NewDateRangeField(nil)
 	input.SetNow(f.desk.Now)
 	agreed, _ := f.b.Fold.Agreed()
+	if f.newDates.Valid() {
+		agreed = f.newDates
+	}
 	input.SetValue(cmp.Or(f.b.ArrivedOn, agreed.From).Time(), cmp.Or(f.b.LeftOn, agreed.To).Time())
 	input.OnRange = func(time.Time, time.Time) { f.preview() }
 	nights := xwidget.NewField("Nights", "", input)

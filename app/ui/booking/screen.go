@@ -69,6 +69,8 @@ type pageData struct {
 }
 
 type screen struct {
+	newDates marketplace.Range // for the form that the route opens
+
 	desk   ui.Desk
 	data   Data
 	id     marketplace.ID
@@ -105,9 +107,12 @@ var (
 
 // New makes the page of the booking that the route names.
 func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
+	arrive, _ := marketplace.ParseDate(r.Get("arrive")) // zero unless the route suggests dates
+	leave, _ := marketplace.ParseDate(r.Get("leave"))
 	return &screen{
 		closeRooms: func() {}, desk: desk, data: data, id: r.ID, first: r.Get("do"), from: r.GetID("from"),
-		orgs: marketplace.OrgNames{Reference: desk.Reference()}, photos: listing.Photos(desk.Work(), 12, data.Photo),
+		newDates: marketplace.Range{From: arrive, To: leave},
+		orgs:     marketplace.OrgNames{Reference: desk.Reference()}, photos: listing.Photos(desk.Work(), 12, data.Photo),
 	}
 }
 

@@ -60,7 +60,8 @@ func (s *screen) rowActions(r *row) (all actions) {
 		all.add(xwidget.Secondary, "No to all", 'd', func() { s.decline(open) })
 	}
 	kind, second, contacted := xwidget.Primary, xwidget.Secondary, bookcall.Told
-	if slices.ContainsFunc(r.items, (*item).isUnanswered) {
+	needsDates := func(it *item) bool { return standing.DatesCall(s.desk, it.notice) != nil }
+	if slices.ContainsFunc(r.items, (*item).isUnanswered) || slices.ContainsFunc(calls, needsDates) {
 		kind, second = xwidget.Quiet, xwidget.Quiet
 	}
 	if slices.ContainsFunc(calls, (*item).isUnanswered) {
@@ -164,6 +165,9 @@ func (s *screen) topicActions(r *row, t topic) (all actions) {
 func (s *screen) itemActions(it *item) (all actions) {
 	if it.cover.Do != nil {
 		all.add(xwidget.Secondary, it.cover.Label, 0, ui.WayButton(s.desk, it.cover).OnTapped)
+	}
+	if call := standing.DatesCall(s.desk, it.notice); call != nil && it.needsCall() {
+		all.add(xwidget.Primary, ui.AgreeDates, 0, call)
 	}
 	if it.stillGo != nil {
 		all.add(xwidget.Secondary, "Driver can still go", 0, func() { s.desk.Act(it.stillGo, "The pickup has been moved to the new landing.", nil) })

@@ -15,6 +15,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/catchup"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/today"
 )
 
@@ -117,6 +118,9 @@ func (s *screen) taskButtons(t marketplace.Task) []fyne.CanvasObject {
 		return []fyne.CanvasObject{s.buttonTo(kind.Button, taskRoute(t)), s.hideButton("Dismiss", t.Kind)}
 	case slices.Contains(today.Dismissible(), t.Kind):
 		return []fyne.CanvasObject{s.buttonTo(kind.Button, taskRoute(t)), s.hideButton("Hide for this tax year", t.Kind)}
+	case t.Kind == notice.TaskTelephone:
+		button := ui.CompactButton(xwidget.Secondary, kind.Button, func() { ui.CallAboutDates(s.desk, t.About, func() { s.desk.Go(taskRoute(t)) }) })
+		return []fyne.CanvasObject{button}
 	case len(buttons) == 0 || kind.Topic == today.TopicCalls:
 		return []fyne.CanvasObject{s.buttonTo(kind.Button, taskRoute(t))}
 	case t.Kind == today.TaskGuestReminder || t.Kind == today.TaskMemberReminder || t.Kind == today.TaskGeneralReminder:

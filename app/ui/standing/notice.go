@@ -45,7 +45,18 @@ func CallButtons(desk ui.Desk, n *notice.Notice, told func(marketplace.Receipt))
 	if !n.Contact.MailOff && len(n.Told(now)) > 0 {
 		all = append(all, write)
 	}
+	if call := DatesCall(desk, n); call != nil {
+		all = append([]fyne.CanvasObject{ui.CompactButton(xwidget.Secondary, ui.AgreeDates, call)}, all...)
+	}
 	return all
+}
+
+// DatesCall returns what opens the call about a landing that no longer fits. It is nil for other notices.
+func DatesCall(desk ui.Desk, n *notice.Notice) func() {
+	if n == nil || !n.NeedsNewDates() || !desk.Me().Speaks(n.GuestOrg) {
+		return nil
+	}
+	return func() { ui.CallAboutDates(desk, n.ID, func() { desk.Go(ui.ChangeDates(n.ID, marketplace.Range{})) }) }
 }
 
 // EmailNotice shows a notice as an email, and stays open so that the user can mark it as sent.

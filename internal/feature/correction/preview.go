@@ -2,6 +2,7 @@
 package correction
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strconv"
@@ -21,6 +22,7 @@ type Totals struct {
 	dates   marketplace.Range
 	weekly  string
 	deposit marketplace.Pence
+	pay     payment.Stay
 }
 
 // Preview is what a correction would do.
@@ -65,7 +67,7 @@ func preview(v marketplace.View, c marketplace.CorrectBooking, pay payment.Stay)
 		p.note("This records that the guest arrived on " + p.After.dates.From.Long() + ". If they did not, change the first night.")
 	}
 	if byLead && p.Before.Guest != p.After.Guest && p.Before.Nights > 0 && p.After.Nights > 0 {
-		p.note("This changes what the guest pays. Tell them, because Settle does not.")
+		p.note(cmp.Or(p.AskGuestFirst(), "This changes what the guest pays. Tell them, because Settle does not."))
 	}
 	if warning := pay.PaidAlready(pay.Corrected(after, p.After.dates, drafts), now.Date()); byLead && warning != "" {
 		p.note(warning)
@@ -77,6 +79,14 @@ func preview(v marketplace.View, c marketplace.CorrectBooking, pay payment.Stay)
 		p.note("If these nights have been sent to finance, the next list of rent owed will include the difference.")
 	}
 	return p, nil
+}
+
+// AskGuestFirst is empty unless the guest's share rises.
+func (p Preview) AskGuestFirst() string {
+	if p.After.Guest <= p.Before.Guest {
+		return ""
+	}
+	return "The guest’s share rises from " + payment.Pounds(p.Before.Guest) + " to " + payment.Pounds(p.After.Guest) + ". Ask them first."
 }
 
 func asks(d marketplace.Draft) bool {
@@ -111,9 +121,18 @@ func totals(b *marketplace.Booking, pay payment.Stay, drafts []marketplace.Draft
 		return Totals{weekly: "None"}
 	}
 	pay = pay.Corrected(b, t.dates, drafts)
+	t.pay = pay
 	trust, guest := pay.Parts()
 	t.Trust, t.Guest, t.deposit, t.weekly = trust.Rent, guest.Rent, pay.Deposit, b.Rents()
 	return t
+}
+
+// NewShares returns who would pay the host, if that changes.
+func (p Preview) NewShares() []payment.Row {
+	if p.After.Nights == 0 || p.Before.Trust == p.After.Trust && p.Before.Guest == p.After.Guest {
+		return nil
+	}
+	return p.After.pay.Rows(payment.ToHost).Payers()
 }
 
 // Row is one line of a preview.

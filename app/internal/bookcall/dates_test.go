@@ -1,0 +1,214 @@
+package bookcall_test
+
+import (
+	"testing"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/internal/bookcall"
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/movedin"
+	"settle.example/settle/internal/feature/probable"
+	"settle.example/settle/internal/feature/resident"
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/safety"
+)
+
+const rentStarts = "Rent starts on the night your guest comes"
+
+// bookedOffice has a stay from 11 March to 8 April, for which the host has been told that the trust pays £360.
+func bookedOffice(t *testing.T) *office {
+	o := newOffice(t)
+	o.Do(o.helen, payment.SetDefault{Org: "RA2", From: m.DateOf(o.Now), Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 28}})
+	o.open()
+	o.wants(payment.NightsStayed)
+	o.press(bookcall.SaidYes)
+	o.press(bookcall.Told)
+	return o
+}
+
+func (o *office) delay(days int) {
+	guest, err := o.helen.ArrivalDetail(o.T.Context(), o.stay.Arrival)
+	expect.NoError(o.T, err)
+	seen := guest.Seen()
+	seen.Facts.At += m.Instant(days * 24 * 3600)
+	o.Do(o.helen, m.ChangeArrival{Arrival: o.stay.Arrival, Facts: seen.Facts, Personal: &seen.Personal})
+}
+
+func (o *office) openDates() (opened bool) {
+	opened, o.desk.Time = true, o.Now
+	bookcall.Dates(o.helen.Store)(o.desk, o.booking, func() { opened = false })
+	return opened
+}
+
+func (o *office) choose(position int) {
+	for range position {
+		uitest.All[*xwidget.RadioGroup](o.dialog().Content)[0].TypedKey(&fyne.KeyEvent{Name: fyne.KeyDown})
+	}
+}
+
+func (o *office) detail(booking m.ID) *m.BookingDetail {
+	d, err := o.helen.BookingDetail(o.T.Context(), booking)
+	expect.NoError(o.T, err)
+	return &d
+}
+
+// exported returns the nights that March's export would pay for, and any doubt about them.
+func (o *office) exported() (nights int, doubt string) {
+	o.Now = m.NewDate(2027, 4, 2).Time()
+	month, err := payment.ReadMonth(o.T.Context(), o.helen, "RA2", m.NewDate(2027, 3, 1), m.DateOf(o.Now))
+	expect.NoError(o.T, err)
+	known, err := o.helen.KnownStays(o.T.Context(), []m.ID{o.booking})
+	expect.NoError(o.T, err)
+	_, doubt = probable.Begun(known[o.booking], o.detail(o.booking))
+	return int(month.Days.To - month.Additions[0].FirstNight), doubt
+}
+
+func TestALateFlightIsOneCallAndTheExportPaysWhatWasSaid(t *testing.T) {
+	for position, want := range []struct {
+		said          string
+		nights, inAll int
+	}{{"£360 for 28 nights from 18 March", 14, 28}, {"£270 for 21 nights from 18 March", 14, 21}, {"£360 for 28 nights from 11 March", 21, 28}} {
+		o := bookedOffice(t)
+		o.delay(7)
+		expect.Equal(t, o.callAbout(o.booking).NeedsNewDates(), true)
+		o.openDates()
+		o.choose(position)
+		o.wants("Phone Margaret Okafor", "Thursday 18 March", want.said)
+		o.press("They said yes")
+		expect.Equal(t, o.callAbout(o.booking) == nil, true, want)
+		expect.Equal(t, o.openDates(), false, want)
+		expect.Equal(t, o.detail(o.booking).Dates.Nights(), want.inAll)
+		nights, doubt := o.exported()
+		expect.Equal(t, nights, want.nights)
+		expect.Equal(t, doubt, "")
+	}
+}
+
+func TestWithoutTheCallAHostHearsTheLandingButNoTotal(t *testing.T) {
+	o := bookedOffice(t)
+	o.delay(7)
+	o.openDates()
+	o.press(bookcall.NoAnswer)
+	n, now := o.callAbout(o.booking), m.InstantOf(o.Now)
+	expect.Equal(t, n.Tries.Count, 1)
+	for _, words := range []string{n.Draft(now).Body, n.Summary() + n.ToPassOn(), uitest.Said(bookcall.Script(n.Script(now)))} {
+		expect.Contains(t, words, rentStarts)
+		expect.Contains(t, words, "18 March")
+		expect.Lacks(t, words, "£")
+		expect.Lacks(t, words, "11 March")
+	}
+	nights, _ := o.exported()
+	expect.Equal(t, nights, 14)
+}
+
+func TestANoChangesNothingAndOffersWhatIsLeft(t *testing.T) {
+	o := bookedOffice(t)
+	o.delay(7)
+	o.openDates()
+	for _, refused := range []string{"Move the whole stay", "Start later", "Keep these dates"} {
+		o.wants(refused)
+		o.press(bookcall.SaidNo)
+		uitest.Lacks(t, o.dialog().Content, refused)
+	}
+	o.wants(rentStarts, "Find another room")
+	expect.Equal(t, o.detail(o.booking).Dates, o.stay.Dates)
+	expect.Equal(t, o.callAbout(o.booking) == nil, true)
+}
+
+func TestTheCallOnlyOffersFreeDates(t *testing.T) {
+	o := bookedOffice(t)
+	next := m.Range{From: o.stay.Dates.To, To: o.stay.Dates.To + 28}
+	guest := o.Do(o.helen, m.RecordArrival{
+		Facts: m.ArrivalFacts{Org: "RA2", Group: "nurse", At: m.LandingOn(next.From), Nights: 28}, Personal: m.Personal{Given: "Fay", Family: "Example"},
+	}).Began
+	o.Do(o.helen, m.BookByPhone{Request: &m.RequestBooking{Room: o.room, Arrivals: guest, Dates: next}})
+	o.delay(7)
+	o.openDates()
+	o.wants("Start later", "Keep these dates")
+	uitest.Lacks(t, o.dialog().Content, "Move the whole stay")
+}
+
+func TestAnEarlierLandingSaysToAskTheGuestAboutHerShare(t *testing.T) {
+	o := bookedOffice(t)
+	o.delay(-7)
+	o.openDates()
+	o.wants("Start sooner", "Can Ancy come 7 days sooner?", "rises from £0 to £90. Ask them first", "amend your agreement")
+	o.press(bookcall.EmailInstead)
+	o.wants("Email Margaret")
+	expect.Equal(t, o.detail(o.booking).HasChange, true)
+	expect.Equal(t, o.detail(o.booking).Dates, o.stay.Dates)
+}
+
+func TestALateFlightOpensNoCallToAStoppedHost(t *testing.T) {
+	o := bookedOffice(t)
+	o.Do(o.helen, safety.StopPlacements{Subject: o.room})
+	o.delay(7)
+	expect.Equal(t, o.openDates(), false)
+}
+
+func TestAFirstWorkingDayIsNoLanding(t *testing.T) {
+	for days, want := range map[m.Date]string{7: "", 8: "Their first working day is not until 19 March 2027."} {
+		o := bookedOffice(t)
+		o.delay(3)
+		o.Do(o.helen, resident.Start{Arrival: o.stay.Arrival, FirstDay: o.stay.Dates.From + 3, InUK: true})
+		o.Do(o.helen, resident.Start{Arrival: o.stay.Arrival, FirstDay: o.stay.Dates.From + days})
+		expect.Equal(t, o.callAbout(o.booking) == nil, true)
+		nights, doubt := o.exported()
+		expect.Equal(t, nights, 21)
+		expect.Equal(t, doubt, want)
+	}
+}
+
+func TestAHostWhoHasAlreadyAgreedStillHearsWhoPays(t *testing.T) {
+	o := bookedOffice(t)
+	o.Do(o.helen, m.CorrectBooking{Booking: o.booking, Dates: m.Range{To: o.stay.Dates.To + 7}, Agreed: true})
+	expect.Contains(t, o.callAbout(o.booking).ToPassOn(), "The guest pays you £90")
+	expect.Contains(t, o.callAbout(o.booking).ToPassOn(), payment.AmendAgreement)
+	bookcall.RecordTerms(o.desk, o.helen, o.booking, 0, func() {})
+	expect.Equal(t, o.callAbout(o.booking) == nil, true)
+}
+
+// holdNextRoom has Nora accept a move on the stay's eighth day.
+func (o *office) holdNextRoom() m.ID {
+	o.Now = o.Now.AddDate(0, 0, 17)
+	request := o.request()
+	request.Room, request.Instead = o.addRoom(o.helen, o.addMember("Nora Field", "RA2")), o.booking
+	request.Dates.From = m.DateOf(o.Now)
+	return o.Do(o.helen, m.BookByPhone{Request: request}).Began[0]
+}
+
+func TestAMoveSavesNoEarlierNightAndItsHostStillHearsTheConfirmation(t *testing.T) {
+	o := bookedOffice(t)
+	next := o.holdNextRoom()
+	o.Do(o.helen, m.MarkArrived{Booking: o.booking, On: o.stay.Dates.From})
+	o.Do(o.helen, m.MoveBooking{Booking: o.booking, To: next, On: m.DateOf(o.Now) - 2, Finish: true})
+	expect.Equal(t, o.detail(next).ArrivedOn, m.DateOf(o.Now))
+	n := o.callAbout(next)
+	for _, want := range []string{"It is confirmed", "Ancy Cherian", "bank details", "£270"} {
+		expect.Contains(t, n.ToPassOn(), want)
+	}
+	o.Do(o.helen, n.Told(m.InstantOf(o.Now)))
+	expect.Equal(t, o.callAbout(next) == nil, true)
+}
+
+func TestNotYetNeverCancelsTheOldBooking(t *testing.T) {
+	o := bookedOffice(t)
+	notYet := m.ConfirmBooking{Booking: o.holdNextRoom(), KeepOthers: true}
+	o.Do(o.helen, m.MoveRoom{Room: o.room, To: m.RoomSuspended, Reason: m.ReasonHomeRepairs})
+	questions, err := movedin.Questions(t.Context(), o.helen, notYet)
+	expect.NoError(t, err)
+	expect.Equal(t, questions[0].Words(), "Did Ancy Cherian move in with Margaret Okafor?")
+	plan, err := movedin.PlanFor(notYet, []movedin.Answer{{Question: questions[0], No: true}})
+	expect.NoError(t, err)
+	o.Do(o.helen, m.Batch{Commands: plan.Last})
+	expect.Equal(t, o.state(o.booking), m.StateConfirmed)
+
+	o.Do(o.helen, safety.StopPlacements{Subject: o.room})
+	questions, err = movedin.Questions(t.Context(), o.helen, notYet)
+	expect.NoError(t, err)
+	expect.Len(t, questions, 0)
+}

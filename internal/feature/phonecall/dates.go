@@ -1,0 +1,177 @@
+package phonecall
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"settle.example/settle/internal/feature/correction"
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/payment"
+)
+
+// BookingSource is the store.
+type BookingSource interface {
+	Source
+	BookingDetail(ctx context.Context, id marketplace.ID) (marketplace.BookingDetail, error)
+}
+
+// Dates is the call to a host whose guest's landing no longer fits the booking.
+type Dates struct {
+	Host      *notice.Agreement
+	MayAnswer bool     // the user can record the host's yes
+	Choices   []Choice // whose nights are free, the likeliest first
+	Driver    string   // who has yet to hear of the landing
+
+	firstNight marketplace.Date // that the guests need
+}
+
+// Choice is one way to settle the dates.
+type Choice struct {
+	Label, Summary string
+	Nights         marketplace.Range
+	Keeps          bool // the booked dates
+	Script         notice.Script
+	Warnings       []string            // for the lead
+	Yes, Ask       marketplace.Command // with and without the host's answer
+}
+
+// AskDates returns nil if the dates fit, or the user cannot settle them with the host.
+func AskDates(ctx context.Context, from BookingSource, booking marketplace.ID, now marketplace.Instant) (d *Dates, _ error) {
+	b, err := from.BookingDetail(ctx, booking)
+	if err != nil {
+		return nil, err
+	}
+	isUndecided := b.Gap.Cause == marketplace.CauseMoved && b.ArrivedOn.IsZero() && !b.HasChange && !b.Fold.AwaitsCalendar()
+	if !isUndecided || b.Side != marketplace.SideGuest || b.Clearance.Stopped {
+		return nil, nil
+	}
+	err = from.WithView(ctx, func(v marketplace.View) (err error) {
+		d, err = datesCall(v, &b)
+		return err
+	})
+	if err != nil || d == nil {
+		return nil, err
+	}
+	pay, err := payment.Read(ctx, from, &b)
+	if err != nil {
+		return nil, err
+	}
+	d.Host.Stay = &pay
+	for _, c := range d.candidates(b.Gap) {
+		if err := d.offer(ctx, from, &b, c, now); err != nil {
+			return nil, err
+		}
+	}
+	d.Driver, err = untoldDriver(ctx, from, b.Arrival)
+	return d, err
+}
+
+func datesCall(v marketplace.View, b *marketplace.BookingDetail) (*Dates, error) {
+	room, err := v.Room(b.Room)
+	if err != nil {
+		return nil, err
+	}
+	request, err := unsentRequest(withRoom{v, room}, &b.Fold)
+	if err != nil {
+		return nil, err
+	}
+	host, user := request.Agreement, v.Actor().Person
+	host.Stage, host.Sharers, host.FirstNight = notice.Confirmed, nil, b.Fold.FirstNight(v)
+	host.Guest = cmp.Or(plural.And(b.GuestNames()), b.Guest)
+	d := &Dates{Host: host, MayAnswer: MayAnswer(host, user)}
+	for _, id := range b.Fold.Guests() {
+		guest, err := v.Arrival(id)
+		if err != nil {
+			return nil, err
+		}
+		night := guest.Facts.Wanted().From
+		if night != cmp.Or(d.firstNight, night) { // no dates would suit them all
+			return nil, nil
+		}
+		d.firstNight, host.Lands, host.Airport = night, guest.Facts.At, guest.Facts.Airport
+		host.Sharers = append(host.Sharers, notice.Landing{Guest: id, At: host.Lands, Airport: host.Airport})
+	}
+	hasLanded := d.firstNight < marketplace.DateOf(v.Now())
+	if host.OfTrust || host.Person == user || host.FirstNight.BeforeWork || hasLanded || d.firstNight == b.Dates.From {
+		return nil, nil
+	}
+	return d, nil
+}
+
+func (d *Dates) candidates(gap marketplace.Gap) []Choice {
+	booked, from := d.Host.Dates, d.firstNight
+	whole := Choice{Label: "Move the whole stay", Nights: marketplace.Range{From: from, To: from + marketplace.Date(booked.Nights())}}
+	start := Choice{Label: "Start later, and leave as booked", Nights: marketplace.Range{From: from, To: booked.To}}
+	keep := Choice{Label: "Keep these dates", Nights: booked, Keeps: true}
+	switch {
+	case from < booked.From:
+		start.Label = "Start sooner, and leave as booked"
+		return []Choice{start, whole}
+	case from >= booked.To:
+		return []Choice{whole}
+	case gap.Kind == marketplace.GapAstray: // they need no later nights
+		return []Choice{start, whole, keep}
+	}
+	return []Choice{whole, start, keep}
+}
+
+// offer adds a choice, unless the change would be refused.
+func (d *Dates) offer(ctx context.Context, from Source, b *marketplace.BookingDetail, c Choice, now marketplace.Instant) error {
+	change := marketplace.CorrectBooking{Booking: b.Booking, Dates: c.Nights, Agreed: d.MayAnswer}
+	preview, err := correction.Load(ctx, from, change, *d.Host.Stay)
+	if err != nil {
+		if slices.Contains([]marketplace.Code{marketplace.NotFree, marketplace.Refused, marketplace.Invalid}, marketplace.CodeOf(err)) {
+			return nil
+		}
+		return err
+	}
+	c.Yes, c.Ask = change, marketplace.CorrectBooking{Booking: b.Booking, Dates: c.Nights}
+	c.Script, c.Warnings = d.Host.DatesScript(c.Nights, now), preview.Cautions
+	c.Summary = c.Nights.From.Time().Format("2 January") + " to " + c.Nights.To.Time().Format("2 January")
+	if words := preview.AskGuestFirst(); words != "" {
+		c.Warnings = append(c.Warnings, words)
+	}
+	if c.Keeps {
+		var keep marketplace.Batch
+		for _, guest := range b.Fold.Guests() {
+			keep.Commands = append(keep.Commands, marketplace.Arrange{Arrival: guest, Gap: marketplace.GapAstray})
+		}
+		c.Yes, c.Ask, c.Summary = keep, keep, "Nights and rent still count from "+c.Nights.From.Time().Format("2 January")
+		if preview.After.Guest > 0 { // even if the trust pays for those nights, they use up its limit
+			c.Warnings = append(c.Warnings, "The guest pays "+payment.Pounds(preview.After.Guest)+" for a stay with empty nights. Ask them first.")
+		}
+	}
+	c.Summary += ". " + payment.Pounds(preview.After.Rent)
+	d.Choices = append(d.Choices, c)
+	return nil
+}
+
+func untoldDriver(ctx context.Context, from Source, guest marketplace.ID) (string, error) {
+	rows, err := from.Pairings(ctx, marketplace.PairingFilter{Arrival: guest, Open: true})
+	if err != nil {
+		return "", err
+	}
+	for _, row := range rows {
+		n, err := Open(ctx, from, row.Pairing)
+		if err != nil {
+			return "", err
+		}
+		if n != nil && n.Help == marketplace.OfferPickup && n.NeedsCall() {
+			return n.Who(), nil
+		}
+	}
+	return "", nil
+}
+
+// ToldTerms returns the record that a host has just heard a booking's dates and money, and a landing if that is not zero.
+func ToldTerms(ctx context.Context, from notice.Source, booking marketplace.ID, lands, now marketplace.Instant) (marketplace.RecordNotices, error) {
+	all, err := from.Notices(ctx, booking)
+	if err != nil || len(all) == 0 {
+		return nil, err
+	}
+	isLatest := slices.ContainsFunc(all[0].Terms().Guests, func(l notice.Landing) bool { return l.At == lands })
+	return all[0].ToldTerms(now, isLatest && !lands.IsZero()), nil
+}

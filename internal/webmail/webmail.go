@@ -36,7 +36,7 @@ const page = `<!DOCTYPE html>
 {{range .}}<section><h2>{{.Who}}</h2>
 <p>To: {{or .To "No email address is recorded"}}<br>Subject: {{.Subject}}</p>
 <p>{{.Caution}}</p>
-{{with .Files}}<p>Attach these files from this folder:</p><ul>{{range .}}<li>{{.}}</li>{{end}}</ul>{{end}}
+{{with .Files}}<p>Drag these files from this folder into the email:</p><ul>{{range .}}<li>{{.}}</li>{{end}}</ul>{{end}}
 <p><a href="{{web .}}" target="_blank" rel="noreferrer"
 onclick="this.closest('section').querySelector('textarea').select();return document.execCommand('copy')"
 >Copy the text and open Outlook on the web</a></p>

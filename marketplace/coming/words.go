@@ -137,7 +137,7 @@ func (p Pickup) words() string {
 	case p.Driver != "" && p.InDoubt:
 		return p.Driver + " (not confirmed for this landing)"
 	case p.Driver == "" && p.Arranged:
-		return "travel has been arranged outside Settle"
+		return "arranged by the lead. Ask them when to expect your guest"
 	}
 	return cmp.Or(p.Driver, "not arranged yet")
 }

@@ -100,7 +100,7 @@ func TestAProposalInBriefSaysWhoPays(t *testing.T) {
 		got = append(got, row.Label+": "+row.Value)
 	}
 	expect.Equal(t, got, []string{
-		"New leaving date: Thursday 18 February 2027", "New total: £350", "Extra rent: £70", "Trust pays: £280", "Guest pays: £70",
+		"New leaving date: Thursday 18 February 2027", "New total: £350", "Extra rent: £70",
 	})
 }
 

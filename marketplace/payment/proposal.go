@@ -16,6 +16,9 @@ type Proposal struct {
 
 // InBrief returns all that someone has to read before they answer.
 func (p Proposal) InBrief() []Row {
+	if p.Extra.Detail != "" { // it names the payer, whose own row would read as a second charge
+		return append(slices.Clip(p.Changed), p.Extra)
+	}
 	return thatApply(slices.Concat(p.Changed, []Row{p.Extra}, p.Payers())...)
 }
 

@@ -12,7 +12,7 @@ import (
 // The questions that a blank offer leaves for the sender to answer.
 var (
 	aboutPerson = []string{askName, askEmail, askPhone}
-	aboutHost   = []string{askName, askEmail, askPhone, askPostcode, askRent}
+	aboutHost   = []string{askName, askEmail, askPhone, askPostcode, askRent, askWomen}
 )
 
 const blankAdvice = "Rent and photos are optional."

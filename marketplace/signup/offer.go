@@ -31,6 +31,7 @@ const (
 	askIncludes  = "Rent includes"
 	askAdults    = "Adults in the home"
 	askChildren  = "Children in the home"
+	askWomen     = "Women guests only"
 	askFrom      = "Room available from"
 	askUntil     = "Room available until"
 	askSubmitted = "Submitted" // so that the latest offer counts, in whatever order they are pasted

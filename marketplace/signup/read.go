@@ -20,7 +20,7 @@ const (
 // questions are in the order of the columns.
 var questions = []string{
 	askName, askEmail, askPhone, askTrust, askHelp, askPostcode, askAddress, askRent, askFrom, askUntil,
-	askIncludes, askAdults, askChildren, askSubmitted,
+	askIncludes, askAdults, askChildren, askWomen, askSubmitted,
 }
 
 // spaced matches words wherever a mail program has broken the line.

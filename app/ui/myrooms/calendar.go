@@ -101,9 +101,10 @@ func (c *calendar) offer() {
 }
 
 func (c *calendar) act(command marketplace.Command, done string) {
-	toast := done + ": " + listing.Dates(c.chosen) + "."
+	nights := dayRange(c.s.desk.Now(), c.chosen)
+	toast := done + ": " + nights + "."
 	if !c.s.d.KeptHere {
-		toast = "Your change has been saved for " + c.chosen.String() + ". It will take effect when the computer that manages " +
+		toast = "Your change has been saved for " + nights + ". It will take effect when the computer that manages " +
 			"this calendar receives it."
 	}
 	c.s.desk.Act(command, toast, func(marketplace.Receipt) {

@@ -2,6 +2,7 @@ package myrooms
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"time"
 
@@ -49,7 +50,7 @@ func (s *hosting) roomCard(p *ownpage.Page, r marketplace.RoomRow, note string, 
 	return parts.Card(s.picture(r, only), words, ownpage.Text(xwidget.Body, lack), buttons)
 }
 
-// readRoomNotes says, for each of the user's own rooms, who can stay and when the host is next away.
+// readRoomNotes says, for each of the user's own rooms, who can stay and when the host is next away or has blocked it.
 func (s *hosting) readRoomNotes(ctx context.Context, rooms []marketplace.RoomRow, host marketplace.ID) (map[marketplace.ID]string, error) {
 	notes := map[marketplace.ID]string{}
 	for _, r := range rooms {
@@ -63,6 +64,10 @@ func (s *hosting) readRoomNotes(ctx context.Context, rooms []marketplace.RoomRow
 		words := (d.Facts.Features & (marketplace.WomenOnly | marketplace.WomenGuests)).Labels()
 		if len(d.DaysAway) > 0 {
 			words = append(words, "Away "+dayRange(s.desk.Now(), d.DaysAway[0]))
+		}
+		isNext := func(b marketplace.Busy) bool { return b.Booking.IsZero() && b.To > marketplace.DateOf(s.desk.Now()) }
+		if i := slices.IndexFunc(d.Busy, isNext); i >= 0 && !slices.Contains(d.DaysAway, d.Busy[i].Range) {
+			words = append(words, "Blocked "+dayRange(s.desk.Now(), d.Busy[i].Range))
 		}
 		notes[r.Room] = strings.Join(words, " · ")
 	}

@@ -52,7 +52,7 @@ var statuses = map[State]status{
 	marketplace.RoomLive:      {"Live", look.Success},
 	marketplace.RoomPaused:    paused,
 	marketplace.RoomSuspended: {"Suspended", look.Danger},
-	marketplace.RoomRetired:   {"Retired", look.Neutral},
+	marketplace.RoomRetired:   {"No longer offered", look.Neutral},
 	marketplace.RoomLapsed:    toReconfirm,
 
 	marketplace.OfferOpen:   {"Available", look.Success}, // an open incident is not good

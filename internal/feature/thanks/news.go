@@ -84,8 +84,11 @@ func paidWords(rent rentpaid.Amounts) (string, error) {
 	if total <= 0 {
 		return "", marketplace.Errorf(marketplace.Refused, "Settle has no dated payment for this host. Mark their rent as paid first.")
 	}
-	return "Thank you for hosting. You have been paid " + total.String() + " in total. Each trust pays for its own guests.\n\n" +
-		strings.Join(rent.Lines(), "\n") + afterPayment, nil
+	lines := rent.Lines()
+	if len(lines) > 1 {
+		lines = append(lines, "Together, these come to "+total.String()+".")
+	}
+	return "Thank you for hosting.\n\n" + strings.Join(lines, "\n") + afterPayment, nil
 }
 
 const afterPayment = "\n\nThis does not include any rent that a guest pays you directly. Please reply if the money does not reach you."

@@ -10,6 +10,7 @@ import (
 type PaymentFacts struct {
 	Org       string // its code today, after any merger
 	OrgName   string
+	WhenPaid  string   // its own sentence on when hosts are paid, without links; it may be empty
 	MayChange bool     // the reader is one of its leads, or a coordinator
 	Entries   []*Entry // oldest first
 

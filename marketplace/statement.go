@@ -119,6 +119,12 @@ func (w Words) Languages() []string {
 	return all
 }
 
+// TopicWhenPaid is a trust's sentence on when it pays hosts. Versions before 0.11.0 keep it, but do not show it.
+const TopicWhenPaid = "when_paid"
+
+// MaxWhenPaid is its most characters.
+const MaxWhenPaid = 160
+
 // SetWords writes a paragraph of the arrival pack.
 type SetWords struct {
 	Org      string // empty is the whole system
@@ -140,6 +146,9 @@ func (c SetWords) Decide(v View) ([]Draft, error) {
 	text, err := tidy("paragraph", strings.ReplaceAll(c.Text, "\r\n", "\n"), MaxProse)
 	if err != nil {
 		return nil, err
+	}
+	if c.Topic == TopicWhenPaid && len([]rune(text)) > MaxWhenPaid {
+		return nil, Errorf(Invalid, "Say when hosts are paid in one sentence, of %d characters or fewer.", MaxWhenPaid)
 	}
 	if c.Topic == "mailbox" { // the buttons in a pack write to it
 		text = mailto.Plain(text)

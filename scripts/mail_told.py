@@ -25,7 +25,8 @@ for guest in guests:
     for to, text in emailed.items():
         if name in text and (to not in theirs or not to.endswith("@example.org")):
             sys.exit(f"{to} should not have been emailed about {name}")
-    told = [to for to in theirs if all(detail in heard.get(to, "") for detail in (name, "ZQ417", "01632 960777"))]
-    if guest["ready_to_travel"] and len(told) != 2:
+    told = [to for to in theirs if all(detail in heard.get(to, "") for detail in (name, "01632 960777"))]
+    has_flight = any("ZQ417" in heard[to] for to in told)  # only the driver needs it
+    if guest["ready_to_travel"] and (len(told) != 2 or not has_flight):
         sys.exit(f"{name} is ready to travel, but only {told} of {theirs} were told")
 print(sum(guest["ready_to_travel"] for guest in guests))

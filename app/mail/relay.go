@@ -129,7 +129,7 @@ func (r *Relay) compose(e notice.Email) (*gomail.Msg, error) {
 	m.Subject(e.Subject)
 	m.SetGenHeader("Auto-Submitted", "auto-generated")
 	replyTo, _ := netmail.ParseAddress(r.ReplyTo) // Check has read it
-	text, page := e.WithLinks(replyTo.Address)
+	text, page := e.Parts(replyTo.Address)
 	if m.SetBodyString(gomail.TypeTextPlain, text); page != "" {
 		m.AddAlternativeString(gomail.TypeTextHTML, page)
 	}

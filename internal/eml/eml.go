@@ -36,19 +36,19 @@ func (d Draft) Write(w io.Writer) error {
 }
 
 func (d Draft) content() string {
-	if d.HTML == "" && len(d.Files) == 0 {
-		return readablePart(d.Body)
-	}
-	text := encodedPart(plainText, []byte(strings.ReplaceAll(d.Body, "\n", "\r\n")))
+	text := readablePart(d.Body)
 	if d.HTML != "" {
-		text = multipart("alternative", "settle-text", text, encodedPart("text/html; charset=utf-8", []byte(d.HTML)))
+		text = multipart("alternative", "=_settle-text", text, encodedPart("text/html; charset=utf-8", []byte(d.HTML)))
+	}
+	if len(d.Files) == 0 {
+		return text
 	}
 	parts := []string{text}
 	for _, f := range d.Files {
 		disposition := mime.FormatMediaType("attachment", map[string]string{"filename": f.Name})
 		parts = append(parts, header("Content-Disposition", disposition)+encodedPart(f.MediaType, f.Content))
 	}
-	return multipart("mixed", "settle-pack", parts...)
+	return multipart("mixed", "=_settle-pack", parts...)
 }
 
 var oneLine = strings.NewReplacer("\r", " ", "\n", " ")
@@ -60,6 +60,7 @@ func header(name, value string) string {
 	return name + ": " + oneLine.Replace(value) + "\r\n"
 }
 
+// readablePart cannot contain a boundary, because it never has "=_".
 func readablePart(text string) string {
 	var out strings.Builder
 	body := quotedprintable.NewWriter(&out)
@@ -80,5 +81,5 @@ func encodedPart(mediaType string, content []byte) string {
 
 func multipart(kind, boundary string, parts ...string) string {
 	divider := "\r\n--" + boundary + "\r\n"
-	return fmt.Sprintf("Content-Type: multipart/%s; boundary=%s\r\n%s%s\r\n--%[2]s--\r\n", kind, boundary, divider, strings.Join(parts, divider))
+	return fmt.Sprintf("Content-Type: multipart/%s; boundary=%q\r\n%s%s\r\n--%[2]s--\r\n", kind, boundary, divider, strings.Join(parts, divider))
 }

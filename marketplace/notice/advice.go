@@ -12,32 +12,26 @@ const (
 	askForSafetyDates = "Before the guest moves in, please give us the dates of your gas safety check and alarm tests."
 	sayIfAbsent       = "Tell us if the guest does not come or leaves early."
 	askForElectrical  = "We also need the date of your last electrical check, if you have had one."
-	howToCheck        = "Enter the guest’s share code and date of birth at https://www.gov.uk/view-right-to-rent and check their photo. " +
-		"British and Irish citizens can show a passport instead. Tell us when it is done."
+	howToCheck        = "for their share code and date of birth. Enter these at www.gov.uk/view-right-to-rent, check their photo and keep a dated copy. " +
+		"British and Irish citizens can show a passport instead. Do not email any documents. Tell us when it is done."
 )
 
 // advice is what a host has to hear beside the terms, in the same words by phone and by email.
 func (n *Notice) advice() (all []string) {
 	asks := n.Key.Kind == marketplace.TaskAnswerRequest
 	expects := n.isConfirmed() && !n.NeedsAnswer()
-	if note := n.note(); note != "" {
-		all = append(all, "Note from the recruitment lead: "+note)
-	}
-	if asks && n.Tenancy != "" {
-		all = append(all, n.Tenancy)
-	}
-	all = append(all, n.paidAlready()...)
-	if !n.PayerAt.IsZero() && n.knowsItIsConfirmed() && n.isPaidByFinance() {
+	all = append(n.beforeAnswering(), n.paidAlready()...)
+	if n.hasPayerNews() && n.knowsItIsConfirmed() && n.isPaidByFinance() {
 		all = append(all, giveBankDetails)
 	}
 	all = slices.Concat(all, n.adviceOnRent(), n.repricedQuestion(), n.whenRentStarts(), n.amendAgreement())
-	if expects && !(n.withholdsTerms() && n.knowsItIsConfirmed()) {
+	if n.welcomesHost() {
 		all = append(all, n.rightToRent()...)
+		all = append(all, sayIfAbsent) // Settle has no other way to find out
+	} else {
+		all = append(all, n.laterCheck()...)
 	}
-	if expects && !n.Room.IsZero() && !n.knowsItIsConfirmed() { // Settle has no other way to find out
-		all = append(all, sayIfAbsent)
-	}
-	if n.Stay != nil && (asks || expects && !n.knowsItIsConfirmed()) {
+	if n.Stay != nil && (asks || n.welcomesHost()) {
 		all = append(all, n.Stay.OnlyNightsStayed()...)
 	}
 	if (asks || expects) && n.lacksSafetyDates {
@@ -45,6 +39,21 @@ func (n *Notice) advice() (all []string) {
 		if n.needsElectrical {
 			all = append(all, askForElectrical)
 		}
+	}
+	return all
+}
+
+func (n *Notice) hasPayerNews() bool {
+	return n.Key.Kind == kindPayer || !n.PayerAt.IsZero() && !n.wasGiven(kindPayer, int64(n.PayerAt))
+}
+
+// beforeAnswering is the advice that could change an answer.
+func (n *Notice) beforeAnswering() (all []string) {
+	if note := n.note(); note != "" {
+		all = append(all, "Note from the recruitment lead: "+note)
+	}
+	if n.Key.Kind == marketplace.TaskAnswerRequest && n.Tenancy != "" {
+		all = append(all, n.Tenancy)
 	}
 	return all
 }
@@ -65,8 +74,14 @@ func (a *Agreement) rightToRent() block {
 	if a.checkFrom.IsZero() {
 		return nil
 	}
-	return block{"By law, you must check every adult’s right to rent before they move in. Do this on or after " +
-		a.checkFrom.Long() + ", and keep a dated copy. Do not email any documents. " + howToCheck}
+	return block{"By law, you must check every adult’s right to rent before they move in. " + a.whenToAsk() + howToCheck}
+}
+
+func (a *Agreement) whenToAsk() string {
+	if a.checkIsOpen {
+		return "Ask "
+	}
+	return "On or after " + dayAndMonth(a.checkFrom) + ", ask "
 }
 
 // note returns what the lead typed with a request. The opening already has the words that Settle adds.

@@ -179,6 +179,7 @@ type Details struct {
 	roomDetailsIn    marketplace.Ref  // stands for Email, if only the room has one
 	howToReach       string           // the lead, once it is confirmed
 	checkFrom        marketplace.Date // when the host can check the right to rent; zero if there is no need
+	checkIsOpen      bool             // that day has come
 	needsCheck       bool             // even if one is recorded
 	lacksSafetyDates bool
 	needsElectrical  bool
@@ -255,7 +256,8 @@ func (a *Agreement) Describe(v marketplace.View) (err error) {
 		}
 		a.counted, a.total = b.Counted(marketplace.InstantOf(v.Now()))
 		if check := room.RightToRent(b, marketplace.InstantOf(v.Now())); check.Needed && !check.Seen {
-			a.checkFrom = check.From
+			a.checkFrom = check.From + max(a.FirstNight.AtDoor-check.By, 0)
+			a.checkIsOpen = a.checkFrom <= today
 		}
 	}
 	a.takesLodgers = room.TakesLodgers()

@@ -1,6 +1,6 @@
 package notice
 
-const agreementIsAttached = "Your lodger agreement is attached. Please check it and fill in any gaps before you and your guest sign."
+const agreementIsAttached = "Complete and sign the attached lodger agreement together."
 
 // WithAgreement returns the notice as it reads with the lodger agreement attached. Only a host's first confirmation
 // can have it, and only if that names the guests, so that the email is already treated as private.

@@ -16,13 +16,13 @@ func TestOnlyAConfirmationSaysHowToReachTheLead(t *testing.T) {
 	second := edited(first, func(a *notice.Agreement) { a.ID = m.ID{8} })
 	body := func(all ...notice.Agreement) string { return n.emails(asked, all)[0].Body }
 	expect.Contains(t, body(first), "Recruitment lead: Maya Okafor")
-	expect.Lacks(t, body(first), "urgent")
+	expect.Lacks(t, body(first), "Urgent")
 
 	n.w.Founder.Do(m.SetContact{Email: new("maya@example.org"), Phone: new("07700 900900")})
 	n.w.Founder.Do(m.SetWords{Org: a.GuestOrg, Topic: "out_of_hours", Text: "Bleep 4411"})
 	expect.Lacks(t, body(first), "4411")
 	n.w.Founder.Do(m.SetWords{Topic: "out_of_hours", Text: "The site manager,\n01632 960150"})
-	expect.Equal(t, strings.Count(body(first, second), "outside working hours, call:\nThe site manager, 01632 960150"), 1)
+	expect.Equal(t, strings.Count(body(first, second), "out of hours: The site manager, 01632 960150"), 1)
 	expect.Lacks(t, body(first), "maya@")
 	expect.Lacks(t, body(first), "900900")
 	expect.Lacks(t, body(a), "960150")
@@ -47,7 +47,7 @@ func TestARequestGivesOneWayToAnswer(t *testing.T) {
 	text, page := email.WithLinks("team@example.org")
 	expect.Contains(t, email.Body, "Please reply")
 	expect.Lacks(t, text+page, "Please reply")
-	expect.Equal(t, strings.Count(text, "Accept or Decline"), 1)
+	expect.Equal(t, strings.Count(text, "send the email that opens"), 1)
 }
 
 func TestAnEmailSaysWhatIsExpectedAndHowToGetTheName(t *testing.T) {
@@ -80,6 +80,6 @@ func TestTheSubjectOfSeveralNoticesSaysWhatToDo(t *testing.T) {
 	} {
 		email := n.emails(asked, all)[0]
 		expect.Equal(t, email.Subject, "[Practice] "+want)
-		expect.Contains(t, email.Body, "This email is from Settle, which")
+		expect.Contains(t, email.Body, "ask us to stop")
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/layout"
 )
 
 const kindContact = "contact_changed"
@@ -43,14 +44,18 @@ func ContactEmails(v marketplace.View, person marketplace.ID, began marketplace.
 			return nil, err
 		}
 		names := nameReader{View: v}
-		email.Body = fmt.Sprintf("%s\n\n%s changed your details in Settle on %s.\n\nChanged: %s\n\n"+
-			"If you asked for this, you do not need to do anything. If you did not, reply to this email or tell your trust's "+
-			"data protection officer.\n", greeting(names.ofPerson(person)), typed(cmp.Or(names.ofPerson(author.Person), "A colleague")), at,
-			strings.Join(changed, ", "))
+		email.content.above = layout.Email{
+			{Text: greeting(names.ofPerson(person))},
+			{Heading: email.Subject},
+			{Text: fmt.Sprintf("%s changed your details in Settle on %s.", typed(cmp.Or(names.ofPerson(author.Person), "A colleague")), at)},
+			{Terms: []layout.Row{{Label: "Changed", Value: strings.Join(changed, ", ")}}},
+			{Text: "If you asked for this, you do not need to do anything. If you did not, reply to this email or tell your trust's " +
+				"data protection officer."},
+		}
 		if email.ID = fmt.Sprintf("settle.%.16x", sha256.Sum256(fmt.Append(nil, key))); names.err != nil {
 			return nil, names.err
 		}
-		email.Subject, email.Body = practice(sys.Rehearsal, email.Subject, email.Body)
+		email.write(sys.Rehearsal)
 		all = append(all, email)
 	}
 	return slices.DeleteFunc(all, func(e Email) bool { return e.To == "" }), nil

@@ -3,16 +3,17 @@ package notice
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"settle.example/settle/internal/feature/news"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/layout"
 	"settle.example/settle/marketplace/internal/mailto"
 )
 
 // Draft is an email for a lead to send from their own mailbox.
 type Draft struct {
 	Who, To, Subject, Body string
+	HTML                   string                    // the same words as Body; it may be empty
 	Private                bool                      // it names a guest, or has the lead's note
 	Sent                   marketplace.RecordNotices // records that it has been sent
 	Outside                bool                      // it is private, and its address is not at a listed work domain
@@ -59,18 +60,17 @@ func (n *Notice) Draft(now marketplace.Instant) Draft {
 			all = append(all, other)
 		}
 	}
-	paragraphs, sections := []string{greeting(n.Name)}, sectionsOf(all)
+	body, sections := layout.Paragraphs(greeting(n.Name)), sectionsOf(all)
 	for _, s := range sections {
 		s.phone = n.LeadsOwnNumber
-		paragraphs = append(paragraphs, s.text(now))
+		body = append(body, s.compose("", now)...)
 	}
-	if n.howToReach != "" {
-		paragraphs = append(paragraphs, n.howToReach)
-	}
+	body = append(body, layout.Part{Text: n.howToReach})
 	if len(n.Introduction.Guests) > 0 {
-		paragraphs = append(paragraphs, keepPrivate)
+		body = append(body, layout.Part{Small: keepPrivate})
 	}
-	d.Subject, d.Body = practice(n.practice, sections[0].main.subject(), strings.Join(paragraphs, "\n\n"))
+	d.Subject, body = practice(n.practice, sections[0].main.subject(), body)
+	d.Body, d.HTML = body.Text(), body.HTML()
 	d.Outside = d.Private && d.To != "" && n.domains != nil && !n.domains.Allows(d.To)
 	if d.Outside {
 		d.Subject = secureMark + d.Subject
@@ -112,8 +112,9 @@ func (d Draft) Link() string {
 func (a *Agreement) Letter(subject, text string) Draft {
 	d := Draft{Who: a.Who()}
 	d.To, _ = marketplace.CheckEmail(a.Email) // empty if it is not one address
-	body := joinBlocks(block{greeting(a.Name)}, block{text}, block{typed(a.LeadName), typed(a.LeadOrgName)})
-	d.Subject, d.Body = practice(a.practice, subject, body)
+	body := layout.Paragraphs(greeting(a.Name), text, typed(a.LeadName)+"\n"+typed(a.LeadOrgName))
+	d.Subject, body = practice(a.practice, subject, body)
+	d.Body = body.Text()
 	return d
 }
 

@@ -54,7 +54,8 @@ func TestACallAndADraftHaveTheSameFacts(t *testing.T) {
 	for want, change := range map[string]edit{
 		"lead: Her toddler joins her": withNote,
 		"Ada Guest":                   expectsAda,
-		"Flight lands: 7 July 2027":   expectsAda,
+		"7 July 2027":                 expectsAda,
+		"10:02":                       expectsAda,
 		"Who pays: The trust.":        func(a *notice.Agreement) { a.Pays = "The trust." },
 	} {
 		a := edited(request(), noRelay, change)
@@ -68,7 +69,7 @@ func TestACallAndADraftHaveTheSameFacts(t *testing.T) {
 
 func TestADraftSaysEverythingThatItMarksAsSent(t *testing.T) {
 	a := edited(request(), noRelay, expectsAda, func(a *notice.Agreement) { a.Moved, a.PayerAt = asked, asked })
-	for _, news := range []string{"booking is confirmed", "landing time or airport has changed", "changed who pays", "Ada Guest"} {
+	for _, news := range []string{"booking is confirmed", "flight has changed", "changed who pays", "Ada Guest"} {
 		expect.Equal(t, strings.Count(draftsOf(a)[0].Body, news), 1, news)
 	}
 	sentByLead(&a)

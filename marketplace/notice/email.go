@@ -5,10 +5,10 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"slices"
-	"strings"
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/layout"
 )
 
 // Email is one message to one person. Body is plain text, without the links that [Email.WithLinks] adds.
@@ -18,10 +18,10 @@ type Email struct {
 	Person            marketplace.ID
 	NamesGuest        bool // so it must only be sent over TLS
 
-	keys      []marketplace.NoticeKey
-	terms     map[marketplace.ID]string // by booking or match
-	address   marketplace.Ref
-	questions []question
+	keys    []marketplace.NoticeKey
+	terms   map[marketplace.ID]string // by booking or match
+	address marketplace.Ref
+	content content
 }
 
 // Record returns the command that notes what became of the email.
@@ -58,10 +58,9 @@ type Recipient struct {
 	Prompts []Prompt // likewise
 }
 
-const closing = "This email is from Settle, which NHS recruitment leads use to arrange rooms and help for colleagues from overseas.\n" +
-	"If you need to tell us anything, reply to this email. You can also ask us to stop sending these emails.\n"
+const closing = "Settle sent this automatically. You can reply, or ask us to stop these emails."
 
-const keepPrivate = "Please keep your colleague’s details private, and delete this email when you no longer need it."
+const keepPrivate = "Keep these details private, and delete this email after use."
 
 // digestHour is when the day's digests start.
 const digestHour = 8
@@ -108,12 +107,11 @@ func Emails(v marketplace.View, people []Recipient, began marketplace.Instant) (
 }
 
 func (r *Recipient) compose(v marketplace.View) (e Email, err error) {
-	e = Email{Person: r.Contact.Person, address: r.Contact.EmailIn, terms: map[marketplace.ID]string{}, Subject: "Your reminders from Settle"}
+	e = Email{Person: r.Contact.Person, address: r.Contact.EmailIn, terms: map[marketplace.ID]string{}}
 	if e.To, err = r.Contact.EmailOnNode(v); err != nil || e.To == "" {
 		return e, err
 	}
 	now, names := marketplace.InstantOf(v.Now()), nameReader{View: v}
-	paragraphs := []string{greeting(names.ofPerson(e.Person))}
 	repeats := r.mergeIntroductions(&e)
 	r.Notices = byOuting(r.Notices)
 	for _, n := range r.Notices {
@@ -136,13 +134,17 @@ func (r *Recipient) compose(v marketplace.View) (e Email, err error) {
 	prompts := r.addPrompts(&e, sections)
 	chores := r.addChores(&e, sections, prompts)
 	for _, s := range sections {
-		e.Subject, paragraphs = s.main.subject(), append(paragraphs, s.text(now))
-		e.ask(&s, now)
+		e.Subject = s.main.subject()
 	}
+	var below layout.Email
 	for _, p := range prompts {
-		e.Subject, paragraphs = p.subject, append(paragraphs, strings.TrimSpace(p.opening+"\n\n"+p.paragraph))
+		e.Subject, below = p.subject, append(below, p.compose(r.UsesSettle)...)
 	}
-	paragraphs = slices.Concat(paragraphs, contacts, chores)
+	below = append(below, layout.Paragraphs(contacts...)...)
+	if len(chores) > 0 {
+		below = slices.Concat(below, layout.Email{{Heading: "Your reminders"}}, layout.Paragraphs(chores...))
+	}
+	e.Subject = cmp.Or(e.Subject, "Your reminders from Settle: "+dayAndMonth(now.Date()))
 	if parts := len(sections) + len(prompts); parts > 1 {
 		e.Subject = r.subjectOfSeveral(parts)
 	}
@@ -150,9 +152,10 @@ func (r *Recipient) compose(v marketplace.View) (e Email, err error) {
 		e.keys = append(e.keys, key)
 	}
 	if e.NamesGuest {
-		paragraphs = append(paragraphs, keepPrivate)
+		below = append(below, layout.Part{Small: keepPrivate})
 	}
-	e.Subject, e.Body = practice(v.System().Rehearsal, e.Subject, strings.Join(append(paragraphs, closing), "\n\n"))
+	e.content = content{layout.Paragraphs(greeting(names.ofPerson(e.Person))), append(below, layout.Part{Small: closing}), sections, now}
+	e.write(v.System().Rehearsal)
 	e.ID = fmt.Sprintf("settle.%.16x", sha256.Sum256(fmt.Append(repeats, e.keys, e.address)))
 	return e, names.err
 }
@@ -169,7 +172,7 @@ func (r *Recipient) addChores(e *Email, sections []section, prompts []Prompt) (p
 		case isCheck && i >= 0:
 			sections[i].advice = sections[i].main.rightToRent()
 		case isCheck && j >= 0:
-			prompts[j].paragraph = joinBlocks(block{c.rightToRent()}, block{prompts[j].paragraph})
+			prompts[j].advice = joinKnown(" ", prompts[j].advice, c.rightToRent())
 		default:
 			paragraphs = append(paragraphs, c.paragraph())
 		}

@@ -125,7 +125,7 @@ func TestAnEmailHasTheTermsAndNothingThatIsEncrypted(t *testing.T) {
 	for _, secret := range []string{"Adaeze", m.NeedStepFree.Labels()[0], "Mill Lane", "900321", "555 0100", "blue door", "http"} {
 		expect.Lacks(t, email.Subject+text+page, secret)
 	}
-	expect.Lacks(t, page, "<b>")
+	expect.Contains(t, page, "Loft &lt;b&gt;")
 	expect.Lacks(t, email.Subject, "Loft")
 
 	host.Do(m.SetContact{LeadsAnswer: m.SwitchOff})

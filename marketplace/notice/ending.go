@@ -117,7 +117,7 @@ func (a *Agreement) wasGiven(kind marketplace.TaskKind, cause int64) bool {
 	})
 }
 
-const thanksForAgreeing = "Thank you for agreeing to the change."
+const thanksForAgreeing = "Your booking has changed. Thank you for agreeing."
 
 const (
 	bookingStands = " The dates and weekly rent stay as they were."
@@ -143,7 +143,7 @@ func (n *Notice) endingWords() wording {
 	case n.Key.Kind == kindChangeOff:
 		return wording{"A change is not going ahead", n.whyUnchanged() + bookingStands}
 	case n.Key.Kind == kindConfirmed && n.thinksCancelled() && !n.Room.IsZero():
-		return wording{"Your booking is going ahead", "We told you by mistake that this booking was off. We are sorry. Your booking is confirmed."}
+		return wording{"Your booking is going ahead", "Your booking is confirmed. We told you by mistake that this booking was off. We are sorry."}
 	case (cancels || n.Key.Kind == kindWithdrawn) && n.HasAnother && !n.Replaced && !n.Clashed:
 		return wording{"One request is not going ahead", "This request will not go ahead. Your other booking for the same guest is not affected."}
 	case n.Key.Kind == kindWithdrawn && n.Cause == news.Expired:

@@ -171,7 +171,7 @@ func (a *Agreement) guestLines(byPhone bool) (all []string) {
 		if g.People > 1 {
 			add("People travelling", strconv.Itoa(g.People))
 		}
-		if !a.Lands.IsZero() && !a.Staying {
+		if !a.Lands.IsZero() && a.Room.IsZero() { // a host only needs the time
 			add("Flight number", g.Flight)
 			add("Terminal", g.Terminal)
 		}

@@ -70,7 +70,7 @@ func TestAConfirmationAndAnIntroductionAreOneEmail(t *testing.T) {
 	e := n.emails(asked, []notice.Agreement{a})[0]
 	expect.Contains(t, e.Subject, "Your booking is confirmed")
 	expect.Contains(t, e.Body, "Ada Obi")
-	expect.Contains(t, e.Body, "keep your colleague’s details private")
+	expect.Contains(t, e.Body, "Keep these details private")
 	expect.Lacks(t, e.Body, "900123")
 	expect.Lacks(t, e.Body, "separately")
 	expect.Len(t, e.Record(m.NoticeMailed), 2)

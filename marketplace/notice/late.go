@@ -16,8 +16,8 @@ const aboutTheDates = "We will contact you about the dates."
 
 // withholdsTerms reports whether the booked dates and total would mislead. Other news of the rent still has to give them.
 func (n *Notice) withholdsTerms() bool {
-	hasMoved := n.Key.Kind == kindMoved || !n.Moved.IsZero() || n.firstNightDiffers()
-	return n.FirstNight.Undecided && hasMoved && !n.NeedsAnswer() && !n.RentDiffers() && n.PayerAt.IsZero()
+	hasMoved := n.Key.Kind == kindMoved || n.Key.Kind == kindDayBefore || !n.Moved.IsZero() || n.firstNightDiffers()
+	return n.FirstNight.Undecided && hasMoved && !n.NeedsAnswer() && !n.RentDiffers() && !n.hasPayerNews()
 }
 
 func (n *Notice) whenRentStarts() []string {
@@ -44,7 +44,7 @@ func (n *Notice) NeedsNewDates() bool {
 func (a Agreement) DatesScript(dates marketplace.Range, now marketplace.Instant) Script {
 	n := Notice{Agreement: &a, Key: marketplace.NoticeKey{Kind: marketplace.TaskAnswerChange}, change: Change{Dates: dates, Asked: now}}
 	question, rows := n.changeQuestion(GivenName(a.Guest)), n.rows()
-	also := slices.Concat(n.amendAgreement(), n.laterCheck(now))
+	also := n.amendAgreement()
 	if dates == a.Dates {
 		question = "Can you keep the room for " + GivenName(a.Guest) + "?"
 		also = []string{marketplace.FirstNight{On: dates.From, Kept: true}.ForHost()}
@@ -57,7 +57,7 @@ func (a Agreement) DatesScript(dates marketplace.Range, now marketplace.Instant)
 		s.Rows = append(s.Rows, rows.Total)
 	}
 	s.Rows = append(s.Rows, rows.Payers()...)
-	s.add("Also", strings.Join(also, " "), "")
+	s.add("Also", strings.Join(append(also, n.laterCheck()...), " "), "")
 	return s
 }
 
@@ -79,16 +79,24 @@ func (n *Notice) changeQuestion(who string) string {
 	return "Can the stay end on " + weekday(next.To) + "?"
 }
 
-// laterCheck is for a change that would make a right to rent check too early.
-func (n *Notice) laterCheck(now marketplace.Instant) []string {
-	if n.change.Dates.From <= n.Dates.From || !n.needsCheck {
+func (a *Agreement) yourGuests() string {
+	if a.People > 1 {
+		return "your guests"
+	}
+	return "your guest"
+}
+
+// laterCheck is for news that could make a right to rent check too early.
+func (n *Notice) laterCheck() []string {
+	b, movesIn := n.folded(), max(cmp.Or(n.change.Dates, n.Dates).From, n.FirstNight.AtDoor)
+	if !n.needsCheck || n.Stage != Confirmed || movesIn <= cmp.Or(n.Heard.Nights.From, n.Dates.From) {
 		return nil
 	}
-	from := n.change.Dates.From - marketplace.RightToRentWindow(now.Date())
-	if n.folded().OldestCheck() >= from {
+	from := movesIn - marketplace.RightToRentWindow(movesIn)
+	if cmp.Or(b.OldestCheck(), b.ConfirmedAt.Date()) >= from {
 		return nil
 	}
-	return []string{"Do the right to rent check on or after " + from.Time().Format("2 January") + "."}
+	return []string{"Do the right to rent check on or after " + dayAndMonth(from) + "."}
 }
 
 // ToldTerms is [Agreement.Told] for a call that gave only the dates and money, and perhaps the landing.

@@ -53,7 +53,7 @@ func (l leadAt) howToReach(v marketplace.View, workPhone string) (string, error)
 	}
 	urgent, err := outofhours.Text(v, l.org)
 	if urgent != "" {
-		text += " If it is urgent, or outside working hours, call:\n" + typed(urgent)
+		text += " Urgent or out of hours: " + typed(urgent)
 	}
 	return strings.TrimSpace(text), cmp.Or(err, names.err)
 }

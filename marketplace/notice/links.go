@@ -1,10 +1,11 @@
 package notice
 
 import (
-	"html"
+	"slices"
 	"strings"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/layout"
 	"settle.example/settle/marketplace/internal/mailto"
 	"settle.example/settle/marketplace/internal/replylink"
 )
@@ -39,66 +40,72 @@ func (n *Notice) AsksDriver() bool {
 	return n.Key.Kind == marketplace.TaskAnswerPairing && n.Help == marketplace.OfferPickup
 }
 
-// question is a paragraph of an email that is followed by links.
-type question struct {
-	paragraph string // as it is in the body
-	linked    string // what replaces it above the links
-	tag       replylink.Tag
-	actions   []string
-}
-
-// ask adds links after a section, if it has a question that a lead may record the answer to.
-func (e *Email) ask(s *section, now marketplace.Instant) {
-	switch n := &s.main; {
-	case n.InPerson:
-	case n.NeedsAnswer():
-		answers := []string{replylink.Accept, replylink.Decline}
-		e.questions = append(e.questions, question{s.text(now), s.textWith(linksAdvice, now), n.tag(), answers})
-	case n.StillGo() != nil:
-		e.questions = append(e.questions, question{s.text(now), s.text(now) + "\n\n" + stillGoAdvice, n.tag(), []string{replylink.StillGo}})
-	}
-}
-
-const stillGoAdvice = "If you can still go, select the link below and send the email that opens. If you cannot, reply and tell us."
-
 const (
-	linksAdvice = "Select Accept or Decline below, then send the email that opens without changing it."
-	buttonStyle = "display:inline-block;padding:12px 24px;font-weight:bold;text-decoration:none;color:#ffffff;background:"
+	linksAdvice   = "Select one, then send the email that opens."
+	stillGoAdvice = "If you can still go, select this and send the email that opens. If you cannot, reply and tell us."
+	openSettle    = "Open Settle and select Accept or Decline."
 )
 
-// WithLinks returns the body with Accept and Decline links that write to the address. page is the same in HTML, for
-// programs that do not turn plain text into links. It is empty if the email asks no question.
-func (e *Email) WithLinks(replyTo string) (text, page string) {
-	if len(e.questions) == 0 {
+// hasButtons reports whether the section has a question that a lead may record the answer to.
+func (s section) hasButtons() bool { return s.asks() && !s.main.InPerson }
+
+// answer gives one way to answer the section's question, if it has one.
+func (s *section) answer(replyTo string, now marketplace.Instant) layout.Email {
+	n := &s.main
+	button := func(action string) layout.Button {
+		return layout.Button{Label: action, Link: mailto.Link(replyTo, n.tag().Subject(action), "")}
+	}
+	switch linked := replyTo != "" && s.hasButtons(); {
+	case linked && n.NeedsAnswer():
+		return layout.Email{{Buttons: []layout.Button{button(replylink.Accept), button(replylink.Decline)}}, {Text: n.howToAnswer(linksAdvice, now)}}
+	case linked:
+		return layout.Email{{Buttons: []layout.Button{button(replylink.StillGo)}}, {Text: stillGoAdvice}}
+	case !n.NeedsAnswer():
+		return nil
+	case n.UsesSettle && !n.Contact.LeadsAnswer:
+		return layout.Paragraphs(n.howToAnswer(openSettle, now))
+	}
+	return layout.Paragraphs(n.howToAnswer("", now))
+}
+
+// content is an email until it is known where the answers go.
+type content struct {
+	above, below layout.Email
+	sections     []section
+	now          marketplace.Instant
+}
+
+func (c content) compose(replyTo string) layout.Email {
+	all := slices.Clone(c.above)
+	for _, s := range c.sections {
+		all = append(all, s.compose(replyTo, c.now)...)
+	}
+	return append(all, c.below...)
+}
+
+// Parts returns the email in plain text and in HTML, with buttons that write to the address. Any text that a caller has put
+// around the body is kept. If they have rewritten the body, there are no buttons and page is empty.
+func (e *Email) Parts(replyTo string) (text, page string) {
+	plain := e.content.compose("").Text()
+	before, after, found := strings.Cut(e.Body, plain)
+	if !found || plain == "" {
 		return e.Body, ""
 	}
-	rest := e.Body
-	for _, q := range e.questions {
-		before, after, _ := strings.Cut(rest, q.paragraph)
-		asked := before + q.linked
-		text += asked + "\n"
-		var buttons []string
-		for i, action := range q.actions {
-			link := mailto.Link(replyTo, q.tag.Subject(action), "")
-			text += "\n" + action + ": <" + link + ">"
-			buttons = append(buttons, button(link, action, []string{"#007f3b", "#4c6272"}[i]))
-		}
-		page += paragraphsInHTML(asked) + "<p>" + strings.Join(buttons, " &nbsp; ") + "</p>\n"
-		rest = after
-	}
-	return text + rest, `<!DOCTYPE html><html lang="en-GB"><body style="font-family:Arial,sans-serif">` + "\n" +
-		page + paragraphsInHTML(rest) + "</body></html>\n"
+	linked := e.content.compose(replyTo)
+	whole := slices.Concat(layout.Paragraphs(strings.TrimSpace(before)), linked, layout.Paragraphs(strings.TrimSpace(after)))
+	return before + linked.Text() + after, whole.HTML()
 }
 
-func button(link, label, colour string) string {
-	return `<a href="` + html.EscapeString(link) + `" style="` + buttonStyle + colour + `">` + label + "</a>"
+// WithLinks is [Email.Parts], except that page is empty if the email asks no question.
+func (e *Email) WithLinks(replyTo string) (text, page string) {
+	if !slices.ContainsFunc(e.content.sections, section.hasButtons) {
+		return e.Body, ""
+	}
+	return e.Parts(replyTo)
 }
 
-func paragraphsInHTML(text string) (page string) {
-	for paragraph := range strings.SplitSeq(text, "\n\n") {
-		if paragraph = strings.TrimSpace(paragraph); paragraph != "" {
-			page += "<p>" + strings.ReplaceAll(html.EscapeString(paragraph), "\n", "<br>") + "</p>\n"
-		}
-	}
-	return page
+// write sets the body from the content.
+func (e *Email) write(isPractice bool) {
+	e.Subject, e.content.above = practice(isPractice, e.Subject, e.content.above)
+	e.Body = e.content.compose("").Text() + "\n"
 }

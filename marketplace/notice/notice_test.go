@@ -94,7 +94,7 @@ func FuzzTypedTextStaysText(f *testing.F) {
 		expect.NoError(t, err)
 		expect.Equal(t, len(parsed.Query()), 2)
 		expect.AtMost(t, len(link), 1999)
-		expect.Equal(t, strings.Count(text, "\n"), 14)
+		expect.Equal(t, strings.Count(text, "\n"), 15)
 		expect.Lacks(t, text, "://")
 	})
 }

@@ -31,7 +31,7 @@ func TestADriverIsToldWhatIsNewAndWhatWasAgreed(t *testing.T) {
 		a := movedPickup(c.hours, c.airport)
 		subject, text := lastEmail(t, a)
 		expect.Contains(t, subject, c.subject)
-		expect.Contains(t, text, c.opening+" Please use the new details, and reply")
+		expect.Contains(t, text, c.opening+"\n\nPlease use the new details, and reply")
 		expect.Contains(t, text, "Flight now lands: "+a.Lands.String()+" at ")
 		expect.Contains(t, text, "("+c.airport+")\nOld details for this person (do not use): 17 June 2027, 10:02 at ")
 		expect.Contains(t, text, "Heathrow")

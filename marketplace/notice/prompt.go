@@ -5,8 +5,11 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/orgname"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/internal/layout"
 )
 
 const (
@@ -18,12 +21,13 @@ const (
 type Prompt struct {
 	Key marketplace.NoticeKey
 
-	subject, paragraph string
-	opening            string // of a reminder
-	due                marketplace.Instant
-	about              marketplace.ID // the plan that it is a reminder of
-	namesGuest         bool
-	lead               leadAt // who to contact about it, if anyone
+	subject, opening, advice string
+	who, contact             string  // a line for each fact
+	stay                     *Notice // that has a reminder's terms
+	due                      marketplace.Instant
+	about                    marketplace.ID // the plan that it is a reminder of
+	namesGuest               bool
+	lead                     leadAt // who to contact about it, if anyone
 }
 
 // ReminderKey returns the key of a plan's reminder, and whether it is time to send it: from 08:00 on the day before,
@@ -46,14 +50,13 @@ func Reminder(p *coming.Plan, now marketplace.Instant) Prompt {
 	key, _ := ReminderKey(p, now)
 	when := p.When(now.Date())
 	subject, opening := "Reminder: your airport pickup is "+when, "You are meeting a colleague at the airport "+when+"."
-	var landings, stay, payers block
+	var landings block
 	if p.IsStay() {
 		who := "your guest is"
 		if len(p.Guests) > 1 {
 			who = "your guests are"
 		}
-		subject, opening = "Reminder: "+who+" coming "+when, "This is a reminder that "+who+" coming to stay "+when+"."
-		stay, payers = planBlocks(p)
+		subject, opening = "Reminder: "+who+" coming "+when, plural.Capital(who)+" coming to stay "+when+"."
 	} else if !p.Guests[0].Moved.IsZero() {
 		opening = "The colleague you agreed to meet now lands " + when + ". Please tell us if you can still meet them."
 	}
@@ -64,32 +67,44 @@ func Reminder(p *coming.Plan, now marketplace.Instant) Prompt {
 		}
 	}
 	return Prompt{
-		Key: key, about: p.ID, due: p.Starts(), lead: leadAt{p.Lead, p.GuestOrg}, subject: subject + " (" + reference(p.ID) + ")",
-		opening: opening, paragraph: joinBlocks(append(landings, withoutDetails), stay, payers, signOff(p.ID, p.LeadName, p.LeadOrgName)),
+		Key: key, about: p.ID, due: p.Starts(), lead: leadAt{p.Lead, p.GuestOrg},
+		subject: subject + ", " + dayAndMonth(p.Day()) + " (" + reference(p.ID) + ")", opening: opening, advice: p.FirstNight.ForHost(),
+		who: strings.Join(landings, "\n"), stay: termsOf(p), contact: strings.Join(signOff(p.ID, p.LeadName, orgname.Short(p.LeadOrgName)), "\n"),
 	}
 }
 
-func planBlocks(p *coming.Plan) (stay, payers block) {
-	if p.FirstNight.Undecided {
-		return block{p.FirstNight.ForHost()}, nil
-	}
+func termsOf(p *coming.Plan) *Notice {
 	details := Details{RoomTitle: p.RoomTitle, OnlyRoom: p.RoomTitle == "", Stay: p.Stay, Pays: strings.Join(p.Pays, " ")}
-	n := Notice{Agreement: &Agreement{Room: p.Room, Dates: p.Dates, Week: p.Week, Details: details}}
-	return n.stayBlocks()
+	a := &Agreement{Room: p.Room, Dates: p.Dates, Week: p.Week, FirstNight: p.FirstNight, Details: details}
+	return &Notice{Agreement: a, Key: marketplace.NoticeKey{Kind: kindDayBefore}}
 }
 
-const withoutDetails = "This email does not include the guest’s name, flight number or phone number. " + lookInSettle
-
-const lookInSettle = "Open Settle to see them, or reply to ask the recruitment lead to phone you."
+func (p Prompt) compose(usesSettle bool) layout.Email {
+	heading, rest := firstSentence(p.opening)
+	lines := func(text string) block { return strings.FieldsFunc(text, func(r rune) bool { return r == '\n' }) }
+	var terms, details layout.Part
+	if p.stay != nil {
+		terms.Terms = p.stay.termRows(lines(p.who))
+	}
+	switch {
+	case p.stay == nil || p.namesGuest:
+	case usesSettle:
+		details.Text = "Open Settle to see the guest’s details."
+	default:
+		details.Text = "If you need the guest’s details, ask us to phone you."
+	}
+	return layout.Email{{Heading: heading}, {Text: rest}, terms, {Text: p.advice}, details, {Contact: lines(p.contact)}}
+}
 
 // Introducing returns a reminder with the agreement's [Introduction], if the store has added its details.
 func (p Prompt) Introducing(a *Agreement) Prompt {
 	if lines := a.guestLines(false); lines != nil {
 		if a.Going != "" {
-			lines = append(lines, "Going to: "+typed(a.Going)+". "+a.whereTheAddressIs())
+			lines = append(lines, "Going to: "+typed(a.Going))
+			p.advice = a.whereTheAddressIs()
 		}
-		details := joinBlocks(append(lines, a.whoToCall()...))
-		p.namesGuest, p.paragraph = true, strings.Replace(p.paragraph, withoutDetails, details, 1)
+		p.namesGuest, p.who = true, p.who+"\n"+strings.Join(lines, "\n")
+		p.contact = strings.Join(append(a.whoToCall(), p.contact), "\n")
 	}
 	return p
 }
@@ -111,9 +126,9 @@ func MessagePrompts(person marketplace.ID, unread []marketplace.UnreadMessage, b
 	for _, booking := range order {
 		all = append(all, Prompt{
 			Key: marketplace.NoticeKey{Person: person, Kind: kindMessage, About: first[booking].ID}, due: now + day,
-			subject: "You have a new message in Settle (" + reference(booking) + ")",
-			paragraph: fmt.Sprintf("You have a new message about a booking. Open Settle to read it and reply. "+
-				"We do not put the text of messages in emails.\n\nReference: %s", reference(booking)),
+			subject: "You have a new message in Settle: " + dayAndMonth(first[booking].At.Date()) + " (" + reference(booking) + ")",
+			opening: "You have a new message about a booking. Open Settle to read it and reply. We do not put the text of messages in emails.",
+			contact: "Reference: " + reference(booking),
 		})
 	}
 	return all
@@ -123,9 +138,6 @@ func MessagePrompts(person marketplace.ID, unread []marketplace.UnreadMessage, b
 func (r *Recipient) addPrompts(e *Email, sections []section) (alone []Prompt) {
 	for _, p := range r.Prompts {
 		e.keys, e.NamesGuest = append(e.keys, p.Key), e.NamesGuest || p.namesGuest
-		if !r.UsesSettle {
-			p.paragraph = strings.Replace(p.paragraph, lookInSettle, "If you need them, reply to ask the recruitment lead to phone you.", 1)
-		}
 		if i := slices.IndexFunc(sections, func(s section) bool { return s.main.ID == p.about }); i < 0 {
 			alone = append(alone, p)
 		} else if !sections[i].asks() { // or the day is in doubt

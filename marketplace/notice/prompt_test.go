@@ -44,7 +44,7 @@ func TestTheReminderNamesNoGuest(t *testing.T) {
 	_, a := n.host("Sam")
 	emails, err := notice.Emails(n, []notice.Recipient{{Reach: a.Reach, Prompts: []notice.Prompt{notice.Reminder(stayFrom(inJune(8, 15)), asked)}}}, asked)
 	expect.NoError(t, err)
-	expect.Contains(t, emails[0].Body, "8 June 2027, 15:00 at London Heathrow (LHR)")
+	expect.Contains(t, emails[0].Body, "8 June 2027\nFlight lands: 15:00 at London Heathrow (LHR)")
 	expect.Lacks(t, emails[0].Subject+emails[0].Body, "Adaeze")
 	expect.Len(t, emails[0].Record(m.NoticeMailed), 1)
 }

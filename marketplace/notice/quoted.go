@@ -2,34 +2,65 @@ package notice
 
 import (
 	"cmp"
+	_ "embed"
+	"slices"
 	"strings"
 
 	"settle.example/settle/internal/lazy/regexp"
+	"settle.example/settle/internal/orgname"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/layout"
 	"settle.example/settle/marketplace/payment"
 )
 
-// stepNumber must not count as a sentence, or a reply could add those digits unnoticed.
-var stepNumber = regexp.MustCompile(`(?m)^(\d)\. `)
+// stepNumber must not count as a sentence, or a reply could add those digits unnoticed. A quotation of HTML may lack it.
+var stepNumber = regexp.MustCompile(`(?m)^(\d)\. (.*)`)
 
 // Wordings returns every way in which an email may have put the notice, so that a quotation of it can be recognised.
 func (n Notice) Wordings() string {
 	n.Key.Reminder = true
 	alone := section{main: n, phone: n.LeadsOwnNumber}
-	own := alone.text(n.Since)
-	text := joinBlocks(block{
-		practiceLine, greeting(n.Name), own, n.howToAnswer("", n.Due+1), n.howToAnswer(linksAdvice, n.Due+1),
+	all := slices.Concat(block{
+		practiceLine, greeting(n.Name), alone.compose("", n.Since).Text(), n.howToAnswer("", n.Due+1), n.howToAnswer(linksAdvice, n.Due+1),
 		"Accept Decline", askForSafetyDates, askForElectrical, sayIfAbsent, keepPrivate, n.howToReach, stillGoAdvice, "I can still go", closing,
-		checkFlightNumber, askForContact, askForNumber, numberForDriver, latestDetails, agreementIsAttached,
-		marketplace.FirstNight{Undecided: true}.ForHost(), aboutTheDates, payment.NightsStayed,
-		strings.ReplaceAll(own, "(was ", "(instead of "), // as 0.7.0 puts it
-	}, signOff(n.ID, n.LeadName, n.LeadOrgName), n.rightToRent(), n.guestLines(false), n.whoToCall(), n.earlierWordings())
-	if !n.Room.IsZero() { // it may have been sent before the guest arrived or left
+		checkFlightNumber, askForContact, askForNumber, numberForDriver, latestDetails, agreementIsAttached, thanksForAgreeing,
+		marketplace.FirstNight{Undecided: true}.ForHost(), aboutTheDates, payment.NightsStayed, payment.AmendAgreement, "Ask " + howToCheck,
+	}, signOff(n.ID, n.LeadName, orgname.Short(n.LeadOrgName)), n.whoAndWhen(n.Since), n.guestLines(false), n.whoToCall(),
+		n.earlierWordings(), n.wordingsBeforeLayout())
+	if !n.Room.IsZero() { // it may have been sent before the guest arrived or left, or the check could be made
+		n.Agreement = new(*n.Agreement)
+		n.checkIsOpen = false
 		rows := n.rows()
-		text += "\n" + joinBlocks(block{"Arrives: " + rows.Arrives.Value, "Leaves: " + rows.Leaves.Value}, numbered(n.stepsForHost()))
+		heading, steps := n.stepsForHost()
+		all = append(all, "Arrives: "+rows.Arrives.Value, "Leaves: "+rows.Leaves.Value, layout.Email{{Text: heading, Steps: steps}}.Text(),
+			"1. "+agreementIsAttached, "2. "+agreementIsAttached)
 	}
-	return stepNumber.ReplaceAllString(text, "$1 ") + "\n"
+	return stepNumber.ReplaceAllString(strings.Join(all, "\n"), "$1 $2\n$2") + "\n"
 }
+
+// wordingsBeforeLayout has the sentences and rows that 0.10.0 sends, and this version does not. Never reword them.
+func (n *Notice) wordingsBeforeLayout() block {
+	b := slices.Concat(block{sentencesBeforeLayout, strings.Replace(n.howToReach, "Urgent or out of hours: ", "\n", 1)},
+		signOff(n.ID, n.LeadName, n.LeadOrgName), signOff(n.ID, n.LeadName, n.LeadOrgName, n.LeadsOwnNumber))
+	if n.Room.IsZero() {
+		return b
+	}
+	var terms block
+	rows := n.rows()
+	terms.addRows(rows.Arrives, rows.Leaves, rows.Rent, rows.Total, rows.Extra)
+	terms = append(terms, n.payers(rows)...)
+	for _, g := range n.Introduction.Guests {
+		terms.add("Flight number", typed(g.Flight))
+		terms.add("Terminal", typed(g.Terminal))
+	}
+	booked := n.Dates.From - marketplace.RightToRentWindow(n.Since.Date())
+	text := strings.Join(terms, "\n")
+	return append(b, text, strings.ReplaceAll(text, "(was ", "(instead of "), // as 0.7.0 puts it
+		"Do this on or after "+booked.Long()+", and keep a dated copy.")
+}
+
+//go:embed quoted.txt
+var sentencesBeforeLayout string
 
 // earlierWordings has the sentences that versions up to 0.9.0 send, and this one may not. Never reword them.
 func (n *Notice) earlierWordings() block {

@@ -84,11 +84,12 @@ func (n *Notice) reminders() []string {
 
 // addReminders shortens the usual advice, which is written for an email.
 func (n *Notice) addReminders(s *Script) {
+	var also []string
 	for _, reminder := range n.reminders() {
 		switch {
 		case slices.Contains(n.rightToRent(), reminder):
-			s.add("By law", "Check each adult’s right to rent before they move in", "Do this on or after "+n.checkFrom.Long()+
-				", and keep a dated copy. Use gov.uk/view-right-to-rent, or a British or Irish passport. Tell us when you have.")
+			s.add("By law", "Check each adult’s right to rent before they move in", n.whenToAsk()+
+				"for their share code. Use gov.uk/view-right-to-rent, or a British or Irish passport. Keep a dated copy, and tell us when it is done.")
 		case reminder == giveBankDetails:
 			s.add("Payment", "Ask us how to give finance your bank details", "")
 		case reminder == askForSafetyDates && n.needsElectrical:
@@ -96,9 +97,10 @@ func (n *Notice) addReminders(s *Script) {
 		case reminder == askForSafetyDates:
 			s.add("Safety", "We need your gas check and alarm test dates", "")
 		case reminder != askForElectrical:
-			s.add("Also", reminder, "")
+			also = append(also, reminder)
 		}
 	}
+	s.add("Also", strings.Join(also, "\n"), "")
 }
 
 func (n *Notice) addGuests(s *Script) {
@@ -114,7 +116,7 @@ func (n *Notice) addGuests(s *Script) {
 		if n.isOpenPickup() {
 			g.Flight = cmp.Or(g.Flight, "Not known yet")
 		}
-		if !n.Lands.IsZero() && !n.Staying {
+		if !n.Lands.IsZero() && n.Room.IsZero() {
 			s.add("Flight", typed(g.Flight), "")
 			s.add("Terminal", typed(g.Terminal), "")
 		}

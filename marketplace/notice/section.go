@@ -5,7 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/orgname"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/layout"
 )
 
 // section is all that one email says about a booking or match. A lead's draft and the relay both use it.
@@ -37,7 +39,7 @@ func (n *Notice) rank() int {
 	return slices.Index([]bool{
 		n.NeedsAnswer(), n.StillGo() != nil, n.Key.Kind == kindCancelled, n.Key.Kind == kindMoved,
 		n.Key.Kind == kindConfirmed,
-		n.Key.Kind != kindIntroduction, true,
+		n.Key.Kind != kindIntroduction && !n.isReceipt() && !n.isTold(), true,
 	}, true)
 }
 
@@ -45,34 +47,62 @@ func (s *section) notices() []Notice { return append([]Notice{s.main}, s.others.
 
 func (s *section) asks() bool { return s.main.NeedsAnswer() || s.main.StillGo() != nil }
 
-// text is the section as it reads without links.
-func (s *section) text(now marketplace.Instant) string {
-	if s.main.UsesSettle && !s.main.Contact.LeadsAnswer {
-		return s.textWith("Open Settle and select Accept or Decline.", now)
+// compose puts what a reader needs first at the top, for a phone's screen. It only has buttons if replyTo is set.
+func (s *section) compose(replyTo string, now marketplace.Instant) layout.Email {
+	n := &s.main
+	var who, first, advice block
+	var steps layout.Part
+	for _, part := range s.notices() {
+		who, first, advice = addNew(who, part.whoAndWhen(now)), addNew(first, part.beforeAnswering()), addNew(advice, part.advice())
+		if heading, all := part.steps(); len(all) > 0 {
+			steps = layout.Part{Text: heading, Steps: all}
+		}
 	}
-	return s.textWith("", now)
+	heading, opening := s.opening()
+	if strings.Contains(heading, n.onlyGuest()) {
+		who = slices.DeleteFunc(who, func(line string) bool { return line == guestsName+": "+n.onlyGuest() })
+	}
+	advice = slices.DeleteFunc(addNew(advice, slices.Clone(s.advice)), func(line string) bool {
+		return slices.Contains(first, line) || slices.Contains(steps.Steps, line)
+	})
+	return slices.Concat(
+		layout.Email{{Heading: heading}, {Text: opening}, {Terms: n.termRows(who)}},
+		layout.Paragraphs(first...),
+		s.answer(replyTo, now),
+		layout.Email{steps},
+		layout.Paragraphs(append(advice, n.whatAcceptingShares()...)...),
+		layout.Email{{Contact: s.contact()}})
 }
 
-// textWith gives one way to answer a question. The default is to reply. What a reader needs first is at the top, for a
-// phone's screen.
-func (s *section) textWith(how string, now marketplace.Instant) string {
+// opening returns the heading, and the rest of the news.
+func (s *section) opening() (heading, rest string) {
 	n := &s.main
-	var who, steps, advice block
-	for _, part := range s.notices() {
-		who, advice = addNew(who, part.whoAndWhen(now)), addNew(advice, part.advice())
-		steps = addNew(steps, numbered(part.steps()))
+	heading, rest = firstSentence(n.wording().opening)
+	if headline := n.headline(); headline != "" && (n.Key.Kind == kindConfirmed || n.Key.Kind == kindIntroduction) {
+		heading, rest = headline, n.wording().opening
 	}
-	opening := block{n.wording().opening}
-	stay, payers := n.stayBlocks()
-	blocks := slices.Concat([]block{opening}, s.otherNews(), []block{who, steps, stay, payers})
-	if n.NeedsAnswer() { // the answer depends on the dates and the rent
-		opening = append(opening, n.howToAnswer(how, now))
-		blocks = slices.Concat([]block{opening, stay}, s.otherNews(), []block{payers, who, steps})
+	return heading, joinKnown(" ", append([]string{rest}, s.otherNews()...)...)
+}
+
+func firstSentence(text string) (first, rest string) {
+	first, rest, _ = strings.Cut(text, ". ")
+	if question, after, asks := strings.Cut(text, "? "); asks && len(question) < len(first) {
+		return question + "?", after
 	}
-	for _, paragraph := range slices.Concat(addNew(advice, slices.Clone(s.advice)), n.whatAcceptingShares(), n.howToGetNumber()) {
-		blocks = append(blocks, block{paragraph})
+	return sentence(first), rest
+}
+
+// contact ends with the reference, straight after the lead's number, because imports of replies read it there.
+func (s *section) contact() block {
+	n, phone := &s.main, s.phone
+	var other block
+	if slices.ContainsFunc(s.notices(), func(part Notice) bool { return part.introduces() }) {
+		other = n.whoToCall()
 	}
-	return joinBlocks(append(blocks, signOff(n.ID, n.LeadName, n.LeadOrgName, s.phone))...)
+	if number, isSame := strings.CutSuffix(n.Introduction.Lead, " ("+n.LeadName+")"); isSame && other != nil {
+		phone, other = number, nil
+	}
+	return append(other, signOff(n.ID, n.LeadName, orgname.Short(n.LeadOrgName), phone)...)
 }
 
 // addNew keeps repeats within the lines, because 2 guests can have the same flight.
@@ -81,7 +111,7 @@ func addNew(b, lines block) block {
 }
 
 // otherNews gives the opening of each other notice, without repeating what the help involves.
-func (s *section) otherNews() (all []block) {
+func (s *section) otherNews() (all block) {
 	said := s.main.wording().opening
 	for _, n := range s.others {
 		opening, duties := n.wording().opening, n.duties()
@@ -91,9 +121,9 @@ func (s *section) otherNews() (all []block) {
 		if strings.Contains(said, duties) {
 			opening = strings.TrimSuffix(opening, duties)
 		}
-		if opening != "" {
-			all, said = append(all, block{strings.TrimSpace(opening)}), said+opening
+		if !strings.Contains(said, opening) {
+			all, said = append(all, strings.TrimSpace(opening)), said+opening
 		}
 	}
-	return append(all, s.also)
+	return append(all, s.also...)
 }

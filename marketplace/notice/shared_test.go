@@ -54,7 +54,7 @@ func TestADriverWhoStillHasPassengersIsNotEmailedACancellation(t *testing.T) {
 	a.Others, a.OthersAt = 2, a.Meeting
 	subject, text = lastEmail(t, a)
 	expect.Contains(t, subject, "We still need your help, for fewer people")
-	expect.Contains(t, text, "One person no longer needs your help at this time. "+
+	expect.Contains(t, text, "One person no longer needs your help at this time.\n\n"+
 		"The pickup on 17 June 2027, 10:02 still goes ahead for 2 other people.")
 	expect.Lacks(t, text, "cancelled")
 }

@@ -2,8 +2,11 @@ package notice
 
 import (
 	"cmp"
+	"slices"
+	"strings"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/layout"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -24,27 +27,75 @@ func (a *Agreement) folded() *marketplace.Booking {
 	return &marketplace.Booking{Dates: a.Dates, Week: a.Week}
 }
 
-// stayBlocks gives a host the dates and rent, and then who pays.
-func (n *Notice) stayBlocks() (stay, payers block) {
-	if n.Room.IsZero() {
-		return nil, nil
-	}
-	if !n.OnlyRoom {
-		stay.add("Room", typed(n.RoomTitle))
+// termRows puts the lines about who is coming among a host's dates and money.
+func (n *Notice) termRows(who block) []layout.Row {
+	var first block
+	if !n.Room.IsZero() && !n.OnlyRoom {
+		first.add("Room", typed(n.RoomTitle))
 	}
 	switch {
+	case n.Room.IsZero():
 	case n.Key.Kind == kindCorrected && n.counted.Nights() <= 0:
-		stay.add("Correction", n.corrected())
-		return stay, nil
+		first.add("Correction", n.corrected())
 	case n.Stage == Cancelled || n.Stage == Withdrawn:
-		stay.add("Dates", n.wholeStay(n.Dates))
-		return stay, nil
-	case n.withholdsTerms():
-		return stay, nil
+		first.add("Dates", n.wholeStay(n.Dates))
+	case !n.withholdsTerms():
+		rows := n.rows()
+		if rows.Arrives.Detail != "" {
+			rows.Arrives.Detail = "(was " + dayAndMonth(n.Dates.From) + ")"
+		}
+		if rows.Leaves.Detail != "" {
+			rows.Leaves.Detail = "(was " + dayAndMonth(n.Dates.To) + ")"
+		}
+		for i := range who { // the row above has the day
+			who[i] = strings.Replace(who[i], "Flight lands: "+rows.Nights.From.Long()+", ", "Flight lands: ", 1)
+		}
+		return slices.Concat(first.rows(), inLayout(rows.Arrives), who.rows(), inLayout(rows.Leaves), n.moneyRows(rows))
 	}
-	rows := n.rows()
-	stay.addRows(rows.Arrives, rows.Leaves, rows.Rent, rows.Total, rows.Extra)
-	return stay, n.payers(rows)
+	return append(first, who...).rows()
+}
+
+// moneyRows gives each sum once. The weekly rent and when the trust pays are only repeated where they may be news.
+func (n *Notice) moneyRows(rows payment.Proposal) []layout.Row {
+	if n.Stay == nil {
+		return append(inLayout(rows.Rent, rows.Total, rows.Extra), n.payers(rows).rows()...)
+	}
+	isFirst := n.Stage == Asked || n.welcomesHost()
+	if !isFirst && !n.hasPayerNews() {
+		rows.Trust.Note = ""
+	}
+	isAboutDates := n.Key.Kind == kindMoved || n.Key.Kind == kindDayBefore || n.change != Change{} && !slices.Contains(rows.Changed, rows.Rent)
+	if isAboutDates && !isFirst {
+		rows.Rent = payment.Row{}
+	}
+	rows.Rent.Value, rows.Rent.Detail = "", joinKnown(" ", rows.Rent.Value, rows.Rent.Detail) // the first of 2 rents must not stand out
+	if rows.Guest.Value != "" && !n.Stay.Terms.ViaTrust {
+		rows.Guest.Note = joinKnown(" ", paysDirectly, rows.Guest.Note)
+	}
+	for _, payer := range []*payment.Row{&rows.Trust, &rows.Guest} {
+		if payer.Value != "" && payer.Value == rows.Total.Value {
+			payer.Detail = rows.Total.Detail + afterNights(payer.Detail)
+			payer.Note, rows.Total = joinKnown(" ", payer.Note, rows.Total.Note), payment.Row{}
+		}
+	}
+	return inLayout(append([]payment.Row{rows.Rent, rows.Total}, rows.Payers()...)...)
+}
+
+const paysDirectly = "They pay you directly."
+
+// afterNights returns the part of a payer's row that says when they pay.
+func afterNights(detail string) string {
+	nights, _, _ := strings.Cut(detail, ",")
+	return detail[len(nights):]
+}
+
+func inLayout(rows ...payment.Row) (all []layout.Row) {
+	for _, row := range rows {
+		if row != (payment.Row{}) {
+			all = append(all, layout.Row(row))
+		}
+	}
+	return all
 }
 
 func (n *Notice) payers(rows payment.Proposal) (b block) {
@@ -58,6 +109,14 @@ func (n *Notice) payers(rows payment.Proposal) (b block) {
 
 // rows describes the stay as it is, or as it would be after the notice's change.
 func (n *Notice) rows() payment.Proposal {
+	p := n.priced()
+	if n.FirstNight.ForHost() != "" && p.Nights.From == n.Dates.From { // they arrive later
+		p.Arrives.Label = "Booked from"
+	}
+	return p
+}
+
+func (n *Notice) priced() payment.Proposal {
 	if n.change == (Change{}) {
 		return payment.Proposal{Rows: n.stay().Rows(payment.ToHost)}
 	}

@@ -1,6 +1,7 @@
 package notice_test
 
 import (
+	"strings"
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
@@ -20,16 +21,17 @@ func paidBy(payer m.Payer, nights int) edit {
 
 func TestARequestOpensWithTheQuestionAndTheFigures(t *testing.T) {
 	expect.Contains(t, emailText(newest(edited(request(), paidBy(m.PayerTrust, 14)))), `for 28 nights?
-Please reply “yes” or “no” by Tuesday 8 June, 10:02.
 
 Arrives: Wednesday 7 July 2027
 Leaves: Wednesday 4 August 2027
 Rent: £95 a week
 Total: £380 for 28 nights
-
 Trust pays: £190 for 14 nights from 7 July
 We send this to finance after each month ends.
 Guest pays: £190 for 14 nights from 21 July, at £95 a week in advance
+They pay you directly.
+
+Please reply “yes” or “no” by Tuesday 8 June, 10:02.
 `)
 }
 
@@ -63,4 +65,14 @@ func TestAGreetingOnlyShortensAPlainName(t *testing.T) {
 	} {
 		expect.Contains(t, emailText(newest(edited(request(), func(a *notice.Agreement) { a.Name = name }))), "Hello "+want+",\n")
 	}
+}
+
+func TestAGuestWhoseDatesAreKeptDoesNotArriveBeforeSheLands(t *testing.T) {
+	text := emailText(newest(edited(request(), expectsAda, paidBy(m.PayerTrust, 0), func(a *notice.Agreement) {
+		a.Lands, a.Moved, a.FirstNight = a.Lands+72*hour, asked, m.FirstNight{On: a.Dates.From, Kept: true}
+	})))
+	expect.Contains(t, text, "Booked from: Wednesday 7 July")
+	expect.Contains(t, text, "Rent still counts from 7 July.")
+	expect.Equal(t, strings.Count(text, "£380"), 1)
+	expect.Lacks(t, text, "Arrives")
 }

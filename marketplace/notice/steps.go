@@ -1,7 +1,6 @@
 package notice
 
 import (
-	"fmt"
 	"slices"
 
 	"settle.example/settle/marketplace"
@@ -10,28 +9,23 @@ import (
 const (
 	agreeMeetingPoint = "Before the day, agree the meeting point with the recruitment lead."
 	greetByName       = "Greet the guest by name, because we tell them not to go with a driver who does not know it."
-	giveBankDetails   = "Ask us how to give finance your bank details, if they need them."
+	giveBankDetails   = "Ask us how to give finance your bank details."
 )
 
 // steps lists what a confirmed host or driver has to do.
 func (n *Notice) steps() (heading string, steps []string) {
 	switch {
 	case !n.isConfirmed() || n.NeedsAnswer():
-	case n.isOpenPickup():
+	case n.isOpenPickup() && (n.Key.Kind != kindMoved || n.introductions() == 0):
 		return "What to do:", []string{agreeMeetingPoint, greetByName, n.whereTheAddressIs()}
-	case !n.Room.IsZero() && !n.knowsItIsConfirmed():
+	case n.welcomesHost():
 		return n.stepsForHost()
 	}
 	return "", nil
 }
 
 func (a *Agreement) stepsForHost() (heading string, steps []string) {
-	if !a.checkFrom.IsZero() {
-		steps = append(steps, "Check their right to rent. See below.")
-	}
-	if a.lacksSafetyDates {
-		steps = append(steps, "Give us your safety check dates. See below.")
-	}
+	steps = a.rightToRent()
 	if a.Tenancy != "" {
 		steps = append(steps, "Give your tenant the terms in writing. Take no rent until you have both signed.")
 	} else if a.hasAgreement {
@@ -42,10 +36,15 @@ func (a *Agreement) stepsForHost() (heading string, steps []string) {
 	if a.isPaidByFinance() {
 		steps = append(steps, giveBankDetails)
 	}
-	if a.GuestCame {
-		return "If you have not already:", steps
+	if a.Introduction.Version != "" {
+		steps = append(steps, askForNumber)
 	}
-	return "Before they move in:", steps
+	return "What to do:", steps
+}
+
+// welcomesHost reports whether this is the first that a host hears of the confirmation, so it has to say what to do.
+func (n *Notice) welcomesHost() bool {
+	return !n.Room.IsZero() && n.isConfirmed() && !n.NeedsAnswer() && !n.knowsItIsConfirmed()
 }
 
 // isConfirmed includes a stay that has begun, until its host has heard the confirmation.
@@ -56,14 +55,3 @@ func (a *Agreement) knowsItIsConfirmed() bool {
 }
 
 func (a *Agreement) isPaidByFinance() bool { return a.Stay != nil && a.Stay.IsPaidByFinance() }
-
-func numbered(heading string, steps []string) block {
-	if len(steps) == 0 {
-		return nil
-	}
-	b := block{heading}
-	for i, step := range steps {
-		b = append(b, fmt.Sprintf("%d. %s", i+1, step))
-	}
-	return b
-}

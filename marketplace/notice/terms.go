@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/layout"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -27,15 +28,20 @@ func (b *block) addRows(rows ...payment.Row) {
 	}
 }
 
-// joinBlocks leaves out the empty ones.
-func joinBlocks(blocks ...block) string {
-	var paragraphs []string
-	for _, b := range blocks {
-		if len(b) > 0 {
-			paragraphs = append(paragraphs, strings.Join(b, "\n"))
+// These rows must not stand out.
+const oldFlight, oldMeeting = "Old details for this person (do not use)", "Old date and time (now replaced)"
+
+// rows takes lines that [block.add] has labelled.
+func (b block) rows() (all []layout.Row) {
+	for _, line := range b {
+		label, value, _ := strings.Cut(line, ": ")
+		row := layout.Row{Label: label, Value: value}
+		if label == oldFlight || label == oldMeeting {
+			row = layout.Row{Label: label, Detail: value}
 		}
+		all = append(all, row)
 	}
-	return strings.Join(paragraphs, "\n\n")
+	return all
 }
 
 // signOff takes the lead's name, trust and phone number, any of which may be empty.
@@ -49,15 +55,6 @@ func signOff(about marketplace.ID, lead ...string) (b block) {
 func weekday(d marketplace.Date) string { return d.Time().Format("Monday 2 January") }
 
 func (n *Notice) whoAndWhen(now marketplace.Instant) (b block) {
-	introduces := !n.NeedsAnswer() || n.Call != "" // a lead's own email has to cover everything
-	var guests block
-	if introduces {
-		guests = n.guestLines(false)
-	}
-	if headline := n.headline(); headline != "" {
-		b = block{headline}
-		guests = slices.DeleteFunc(guests, func(line string) bool { return line == guestsName+": "+n.onlyGuest() })
-	}
 	if n.Room.IsZero() && !n.isOpenPickup() {
 		b.add("Type of help", n.Help.Label())
 	}
@@ -68,7 +65,9 @@ func (n *Notice) whoAndWhen(now marketplace.Instant) (b block) {
 		b.add("Guest’s job", n.jobs)
 	}
 	n.addTimes(&b, now)
-	b = append(b, guests...)
+	if n.introduces() {
+		b = append(b, n.guestLines(false)...)
+	}
 	if n.isOpenPickup() {
 		b.add("Going to", cmp.Or(typed(n.Going), "Ask the recruitment lead"))
 	}
@@ -78,11 +77,11 @@ func (n *Notice) whoAndWhen(now marketplace.Instant) (b block) {
 	if n.Stage == Cancelled && !n.Arrives.IsZero() { // a volunteer may have several, and the email names none
 		b.add("Colleague’s arrival date", n.Arrives.Long())
 	}
-	if introduces {
-		b = append(b, n.whoToCall()...)
-	}
 	return b
 }
+
+// introduces includes a question in a lead's own email, which has to cover everything.
+func (n *Notice) introduces() bool { return !n.NeedsAnswer() || n.Call != "" }
 
 func (a *Agreement) whoToCall() block {
 	if a.Introduction.Lead == "" {
@@ -120,11 +119,11 @@ func (n *Notice) addTimes(b *block, now marketplace.Instant) {
 	switch {
 	case n.flightChanged():
 		b.add("Flight now lands", n.newFlight())
-		b.add("Old details for this person (do not use)", n.oldPickup())
+		b.add(oldFlight, n.oldPickup())
 		lands = false
 	case n.Meeting.IsZero() || n.Meeting == n.Lands && lands:
 	case n.Replaced:
-		b.add("Old date and time (now replaced)", n.Help.When(n.Meeting))
+		b.add(oldMeeting, n.Help.When(n.Meeting))
 	default:
 		b.add("Date and time", n.Help.When(n.Meeting))
 	}
@@ -144,7 +143,7 @@ func (a *Agreement) landingLine() string {
 func (n *Notice) whatAcceptingShares() []string {
 	switch {
 	case n.Key.Kind == marketplace.TaskAnswerRequest && n.arrived.IsZero() && !n.reinstates: // else the guest may have the address
-		return []string{"Your guest only gets your address once you accept and we confirm."}
+		return []string{"Your guest only gets your address once we confirm."}
 	case n.AsksDriver() && !n.InPerson:
 		return []string{"If you accept by email, we will give the person you are meeting the phone number that we have for you. " +
 			"If you do not want that, reply and tell us."}
@@ -152,11 +151,4 @@ func (n *Notice) whatAcceptingShares() []string {
 	return nil
 }
 
-const askForNumber = "If you would like your guest’s number, ask us to phone you."
-
-func (n *Notice) howToGetNumber() []string {
-	if n.Room.IsZero() || n.Introduction.Version == "" || n.introductions() > 0 || n.NeedsAnswer() {
-		return nil
-	}
-	return []string{askForNumber}
-}
+const askForNumber = "Ask us for your guest’s number and arrival time."

@@ -5,25 +5,19 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"unicode"
 
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/layout"
 	"settle.example/settle/marketplace/payment"
 )
 
 // An email is not sealed, so this file uses only what every member's computer can read, and an
 // [Introduction]. A lead's own email also has their note. Subjects have no typed text.
 
-var webLink = regexp.MustCompile(`(?i)\S*(://|\bwww\.)\S*`)
-
-// typed makes a name or title one line, without links or invisible characters.
-func typed(text string) string {
-	words := strings.FieldsFunc(text, func(r rune) bool { return r == ' ' || !unicode.IsPrint(r) })
-	return webLink.ReplaceAllString(strings.Join(words, " "), "[link removed]")
-}
+func typed(text string) string { return layout.Typed(text) }
 
 var (
 	twoNames = regexp.MustCompile(`^(\p{Lu}\p{Ll}[\p{L}'’-]*) \S+$`)
@@ -43,7 +37,7 @@ func GivenName(name string) string {
 
 func reference(id marketplace.ID) string { return id.String()[:10] }
 
-// wording is a subject and an opening sentence.
+// wording is a subject without its date, and an opening whose first sentence is the email's heading.
 type wording struct{ subject, opening string }
 
 const latestDetails = "Here are the latest details. They replace any that we gave you before."
@@ -55,34 +49,32 @@ const nightsTaken = "Some of the nights were already taken, so this request will
 const practiceLine = "This is from a practice system, and is not real."
 
 // practice labels an email from a practice system.
-func practice(isPractice bool, subject, body string) (labelledSubject, labelledBody string) {
+func practice(isPractice bool, subject string, body layout.Email) (labelledSubject string, labelledBody layout.Email) {
 	if !isPractice {
 		return subject, body
 	}
-	return "[Practice] " + subject, practiceLine + "\n\n" + body
+	return "[Practice] " + subject, append(layout.Email{{Small: practiceLine}}, body...)
 }
 
 var forHosts = map[marketplace.TaskKind]wording{
-	marketplace.TaskAnswerChange: {"Can we change your booking?", "We would like to change a booking for your room. Do you agree?"},
-
 	kindLeadNumber:   newLeadNumber,
 	kindIntroduction: {"Who is coming to stay", latestDetails},
 	kindNumber:       {"Your guest has a new phone number", numberFollows},
 	kindName: {"We have corrected your guest's name", "We have corrected your guest's name in our records. " +
 		"Please check the name on your agreement and on any right to rent check."},
 
-	kindConfirmed: {"Your booking is confirmed", "Thank you. Your booking is confirmed."},
+	kindConfirmed: {"Your booking is confirmed", "Your booking is confirmed."},
 	kindCancelled: {"Your booking has been cancelled", "This booking has been cancelled. The guest will not be staying with you."},
 	kindWithdrawn: {"We no longer need your room", "We have withdrawn this request. You do not need to answer."},
 	kindCorrected: {"We have corrected a stay", "We have corrected our record of this stay. If it is wrong, please tell us."},
 	kindPayer:     {"Who pays your rent has changed", "We have changed who pays the rent for this booking. If this is a problem, please tell us."},
-	kindMoved:     {"Your guest's flight has changed", "Your guest's landing time or airport has changed."},
+	kindMoved:     {"Your guest's flight has changed", "Your guest's flight has changed."},
 }
 
 var forVolunteers = map[marketplace.TaskKind]wording{
 	marketplace.TaskAnswerPairing: {"Can you help a colleague?", "Can you help a colleague?"},
 
-	kindConfirmed: {"Your volunteering is confirmed", "Thank you for volunteering. The arrangements are now confirmed."},
+	kindConfirmed: {"Your volunteering is confirmed", "The arrangements are now confirmed. Thank you for volunteering."},
 	kindCancelled: {"These arrangements have been cancelled", "These arrangements have been cancelled. " +
 		"You do not need to do anything more for them. Thank you for offering to help."},
 	kindNumber:       {"Your colleague has a new phone number", numberFollows},
@@ -100,6 +92,9 @@ func (n *Notice) wording() wording {
 	if n.Key.Kind == marketplace.TaskAnswerRequest {
 		w = wording{"Can you host a guest?", n.couldTheyStay()}
 	}
+	if n.Key.Kind == marketplace.TaskAnswerChange {
+		w = wording{"Can we change your booking?", n.changeQuestion(n.yourGuests())}
+	}
 	if n.asksForGroup() {
 		w = wording{"Can you help a group of colleagues?", "Can you help a group of colleagues? One answer covers the whole group."}
 	}
@@ -108,6 +103,9 @@ func (n *Notice) wording() wording {
 	}
 	if n.Key.Kind == kindMoved && !n.flies() {
 		w = wording{"Your guest's arrival has changed", "Your guest now arrives at a different time."}
+	}
+	if n.Key.Kind == kindMoved && n.Moved.IsZero() && n.LacksLanding() {
+		w = wording{"Your guest is coming straight to you", "Your guest is now coming straight to you."}
 	}
 	if n.continues && n.Key.Kind == marketplace.TaskAnswerRequest {
 		w = wording{"Can your guest's booking continue?", marketplace.TakeOverWords + " Do you agree?"}
@@ -126,7 +124,7 @@ func (n *Notice) wording() wording {
 		w = wording{"Your match has ended", "We have ended this match, so you do not need to do anything more. Thank you for volunteering."}
 	}
 	if n.Clashed && n.Key.Kind == kindCancelled {
-		w = wording{"We could not book your room", "Thank you for accepting. " + nightsTaken}
+		w = wording{"We could not book your room", "We could not book your room. " + nightsTaken + " Thank you for accepting."}
 	}
 	if n.ImportUndone && n.Key.Kind == kindCancelled {
 		w.opening = "We have cancelled this booking because it was recorded by mistake. " +
@@ -141,7 +139,7 @@ func (n *Notice) wording() wording {
 	w = cmp.Or(n.endingWords(), w)
 	w.opening += n.thanks()
 	if n.Key.Reminder {
-		return wording{"Reminder: " + w.subject, "We have not recorded your answer yet. " + w.opening}
+		return wording{"Reminder: " + w.subject, w.opening + " We have not recorded your answer yet."}
 	}
 	return w
 }
@@ -156,8 +154,6 @@ func (a *Agreement) couldTheyStay() string {
 	}
 	return fmt.Sprintf("Could %s stay %s for %s?", who, where, plural.Of(a.stay().Rows(payment.ToHost).Nights.Nights(), "night"))
 }
-
-func (n *Notice) subject() string { return n.tag().Subject(n.wording().subject) }
 
 // jobsOf lists the guests' jobs, where an email may give them. It also words one of them for a sentence: "a nurse".
 func jobsOf(b *marketplace.Booking) (all, one string) {
@@ -222,12 +218,11 @@ func (n *Notice) howToAnswer(how string, now marketplace.Instant) string {
 	if how == "" {
 		return "Please reply “yes” or “no” " + when
 	}
-	return "Please answer " + when + " " + how
+	return how + " Please answer " + when
 }
 
 func (c *Chore) rightToRent() string {
-	return fmt.Sprintf(`Please check your guest's right to rent before they move into "%s" on %s. `+
-		"The recruitment lead can help. Do not email any documents. %s", typed(c.Title), c.By.Long(), howToCheck)
+	return fmt.Sprintf(`Please check your guest's right to rent before they move into "%s" on %s. Ask %s`, typed(c.Title), c.By.Long(), howToCheck)
 }
 
 func (c *Chore) paragraph() string {
@@ -238,7 +233,7 @@ func (c *Chore) paragraph() string {
 	case marketplace.TaskRenewCheck:
 		return fmt.Sprintf("A safety check for your room %s expires on %s. Please tell us the date of the new check.", title, by)
 	case marketplace.TaskRightToRent:
-		return c.rightToRent() + "\nReference: " + reference(c.Key.About)
+		return c.rightToRent() + " Reference: " + reference(c.Key.About)
 	case TaskConfirmOffer:
 		return fmt.Sprintf("Are you still available to help with %s? Please confirm before %s.", title, by)
 	case TaskTelephone:

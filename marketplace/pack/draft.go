@@ -13,7 +13,7 @@ import (
 
 // DraftAdvice says how to send the draft emails in a folder.
 const DraftAdvice = "Open each .eml file, check it and send it. Classic Outlook for Windows should open it as a draft. " +
-	"For new Outlook or Outlook on the web, open " + emailsName + " and attach the files that it lists. " + secureAdvice
+	"For new Outlook or Outlook on the web, open " + emailsName + " and drag the files that it lists into the email. " + secureAdvice
 
 const (
 	emailsName   = "emails-to-send.html"
@@ -26,7 +26,8 @@ func writeEmails(w io.Writer, saved []Saved) error {
 	for _, s := range saved {
 		e := webmail.Email{Who: s.Arrival.Name, Caution: secureAdvice}
 		e.To, _ = marketplace.CheckEmail(s.Arrival.Email) // empty unless it is one address
-		e.Subject, e.Body = s.coveringNote()
+		subject, body := s.coveringNote()
+		e.Subject, e.Body = subject, body.Text()
 		e.Files = slices.DeleteFunc([]string{s.File, s.Guide, s.Calendar}, func(name string) bool { return name == "" })
 		all = append(all, e)
 	}
@@ -53,32 +54,11 @@ var mediaTypes = map[string]string{
 func (p *Pack) writeDraft(w io.Writer, files ...*attachment) error {
 	var draft eml.Draft
 	draft.To, _ = marketplace.CheckEmail(p.Arrival.Email) // empty unless it is one address
-	draft.Subject, draft.Body = p.coveringNote()
+	subject, body := p.coveringNote()
+	draft.Subject, draft.Body, draft.HTML = subject, body.Text()+"\n", body.HTML()
 	for _, f := range files {
 		ext := filepath.Ext(f.name)
 		draft.Files = append(draft.Files, eml.File{Name: p.FileName() + ext, MediaType: mediaTypes[ext], Content: f.content.Bytes()})
 	}
 	return draft.Write(w)
-}
-
-func (p *Pack) coveringNote() (subject, body string) {
-	subject = "Your arrival pack from " + p.Facts.OrgName
-	body = "Your arrival pack is attached. Please save it on your phone before you travel. " +
-		"The web page (.html) is made for your phone. The .ics file adds your key dates to your calendar."
-	if p.hasArrived() {
-		body = "Your pack is attached. The web page (.html) is made for your phone."
-	}
-	if on, changed := p.Sent(); p.Arrival.Closed {
-		body = "Your plans with us no longer apply. Do not use any pack that we sent you before."
-	} else if !on.IsZero() {
-		body += " This pack replaces the one that we sent on " + on.Long() + "."
-		if changed != "" {
-			subject, body = "Your updated arrival pack from "+p.Facts.OrgName, join("\n\n", p.whatChanged(), body)
-		}
-	}
-	body = join(" ", "Hello", p.greetedAs()) + ",\n\n" + body + "\n\n" + join("\n", p.me.Name, p.Facts.OrgName) + "\n"
-	if p.me.Rehearsal {
-		return practiceTag + subject, practiceWarning + "\n\n" + body
-	}
-	return subject, body
 }

@@ -62,10 +62,7 @@ var calendarSteps = []event{
 // events returns the calendar's events. One that may be in an earlier file and no longer applies is cancelled.
 func (p *Pack) events() []event {
 	lands := p.Arrival.At.Date()
-	landing := event{key: "landing", title: "You arrive", day: lands}
-	if len(p.stays) > 0 && marketplace.FirstNightFor(p.stays[0].Dates, &p.Journey).BeforeWork {
-		landing.day = min(lands, p.stays[0].Dates.From)
-	}
+	landing := event{key: "landing", title: "You arrive", day: p.expectedOn()}
 	if p.flies() {
 		landing.title = "You land" + labelled(" at ", p.airportName())
 		if p.timed() {

@@ -3,15 +3,14 @@ package pack_test
 import (
 	"bytes"
 	"context"
-	"encoding/base64"
 	"encoding/csv"
 	"io"
-	"mime/multipart"
-	"net/mail"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/emersion/go-message/mail"
 
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
@@ -79,14 +78,13 @@ func TestADraftHasItsPersonsFilesAndNeverOutlivesThem(t *testing.T) {
 		return string(content)
 	}
 	name := strings.TrimSuffix(row[0], "html") + "eml"
-	draft, err := mail.ReadMessage(strings.NewReader(read(name)))
+	draft, err := mail.CreateReader(strings.NewReader(read(name)))
 	expect.NoError(t, err)
 	expect.Equal(t, draft.Header.Get("To")+" "+draft.Header.Get("X-Unsent"), "bea@example.org 1")
-	parts := multipart.NewReader(draft.Body, "settle-pack")
-	for _, want := range []string{"Hello Béa,", read(row[0]), read(row[1])} {
-		part, err := parts.NextPart()
+	for _, want := range []string{"Hello Béa,", "Hello Béa,</p>", read(row[0]), read(row[1])} {
+		part, err := draft.NextPart()
 		expect.NoError(t, err)
-		content, err := io.ReadAll(base64.NewDecoder(base64.StdEncoding, part))
+		content, err := io.ReadAll(part.Body)
 		expect.NoError(t, err)
 		expect.Contains(t, string(content), want)
 		expect.Contains(t, string(content), "Practice only")

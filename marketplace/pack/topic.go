@@ -154,13 +154,15 @@ var Topics = []Topic{
 	{
 		Key: topicNextHome, Page: pageRoom, Heading: "Your next home", Hint: "Say where to look, what letting agents ask for " +
 			"and whether your trust can be a guarantor.",
-		text: "Start looking about 8 weeks before you need to move. Letting agents usually ask for your passport, a right to rent " +
+		text: "Start looking well before you need to move. Letting agents usually ask for your passport, a right to rent " +
 			"share code, proof of income and a reference.\nThey may also ask for a guarantor, who promises to pay " +
 			"the rent if you cannot. Your recruitment lead can give you a letter about your job and your stay.",
 	},
 
 	{Key: "safeguarding", Page: pageNone, Heading: "Safeguarding contact", Hint: "Say in English how to contact your " +
 		"safeguarding team. Staff see this when they report an incident. It does not appear in packs."},
+	{Key: marketplace.TopicWhenPaid, Page: pageNone, Heading: "When hosts are paid", Hint: "Write one sentence in English, such as " +
+		"“We pay on the 26th of the next month.” Hosts see it beside the rent."},
 }
 
 // TopicOf returns the topic with a key.

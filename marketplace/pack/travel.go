@@ -24,7 +24,7 @@ func (d *document) whoMeetsYou() {
 	meeter, phone := d.meeter()
 	switch driver := d.acceptedPickup(); {
 	case !d.flies():
-		d.answer(panel, "We are expecting you on", d.weekday(a.At.Date()))
+		d.answer(panel, "We are expecting you on", d.weekday(d.expectedOn()))
 		if a.PickupArranged {
 			d.say(d.taxi(), labelled("Meeting you: ", join(", ", meeter, phone)))
 		} else {

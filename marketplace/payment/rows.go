@@ -18,7 +18,7 @@ const (
 	ToGuest
 )
 
-// Row is one labelled fact about a stay. It has no typed text.
+// Row is one labelled fact about a stay. Its only typed text is when the trust pays.
 type Row struct {
 	Label  string // "Trust pays"
 	Value  string // "£480"
@@ -83,7 +83,7 @@ func (s Stay) Rows(to Reader) Rows {
 	}
 	trust, guest := s.Parts()
 	if trust != (Part{}) {
-		r.Trust = trustRow(trust, to)
+		r.Trust = s.trustRow(trust, to)
 	}
 	if guest != (Part{}) {
 		r.Guest = s.guestRow(guest, to)
@@ -161,13 +161,13 @@ func (s Stay) fromWhom(trust, guest marketplace.Pence, to Reader) string {
 	return "(" + Pounds(trust) + " from the trust and " + Pounds(guest) + " " + fromGuest + ")"
 }
 
-func trustRow(p Part, to Reader) Row {
+func (s Stay) trustRow(p Part, to Reader) Row {
 	if to == ToGuest {
 		return p.row("Your trust pays")
 	}
 	row := p.row("Trust pays")
 	if to == ToHost {
-		row.Note = afterEachMonth
+		row.Note = WhenPaid(s.facts)
 	}
 	return row
 }
@@ -176,7 +176,7 @@ func (s Stay) guestRow(p Part, to Reader) Row {
 	row := p.row("Guest pays")
 	switch via := s.Terms.ViaTrust; {
 	case via && to == ToHost: // when the guest pays says nothing about when the host is paid
-		row.Label, row.Note = "Guest pays through the trust", afterEachMonth
+		row.Label, row.Note = "Guest pays through the trust", WhenPaid(s.facts)
 		return row
 	case via && to == ToGuest:
 		row.Label, row.Note = "You pay your trust", "The trust then pays your host."

@@ -1,6 +1,7 @@
 package payment
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -59,12 +60,15 @@ var (
 	aboutGuest = voice{"The guest pays", "the host", "The guest does not pay any rent.", "The guest pays a deposit of "}
 )
 
+// WhenPaid tells a host when a trust's rent reaches them.
+func WhenPaid(f marketplace.PaymentFacts) string { return cmp.Or(f.WhenPaid, afterEachMonth) }
+
 // whenSent follows rent that reaches the host from the trust.
-func (v voice) whenSent() string {
+func (s Stay) whenSent(v voice) string {
 	if v != toHost {
 		return ""
 	}
-	return " " + afterEachMonth
+	return " " + WhenPaid(s.facts)
 }
 
 // ForGuest says who pays what, addressed to the guest. It is empty if that is not recorded.
@@ -132,7 +136,7 @@ func (s Stay) sentences(v voice) (all []string) {
 		all = append(all, dividedEqually+" These amounts are for the whole room.")
 	}
 	if trust != (Part{}) {
-		all = append(all, fmt.Sprintf("%s pays %s %s for %s.", s.Trust, v.host, trust.Rent, describe(trust.Nights))+v.whenSent())
+		all = append(all, fmt.Sprintf("%s pays %s %s for %s.", s.Trust, v.host, trust.Rent, describe(trust.Nights))+s.whenSent(v))
 		if guest == (Part{}) {
 			all = append(all, v.nothing)
 		}
@@ -151,7 +155,7 @@ func (s Stay) sentences(v voice) (all []string) {
 		text += " " + note
 	}
 	if s.Terms.ViaTrust {
-		text += " The trust then pays " + v.host + "." + v.whenSent()
+		text += " The trust then pays " + v.host + "." + s.whenSent(v)
 	}
 	return append(all, text)
 }

@@ -99,7 +99,7 @@ var comings = map[string]func(*mailing){
 		p.emails()
 		p.at(-1, 8)
 		reminders := p.emails()
-		expect.Contains(p.t, reminders, "a reminder that your guest is coming")
+		expect.Contains(p.t, reminders, "Your guest is coming")
 		expect.Contains(p.t, reminders, "Trust pays: £")
 	},
 	"reminders come the day before, and again after a delay": func(p *mailing) {
@@ -110,7 +110,7 @@ var comings = map[string]func(*mailing){
 		p.equal(p.tasksOf(p.host, "guest_due")+p.tasksOf(p.host, "help_due"), 2)
 		expect.Len(p.t, p.due(), 0)
 		p.at(-1, 8)
-		p.sends("your guest is coming to stay tomorrow", "at the airport tomorrow", "Tom Price")
+		p.sends("Your guest is coming to stay tomorrow", "at the airport tomorrow", "Tom Price")
 		p.edit(func(a *m.ArrivalSeen) { a.Facts.At += 3600 })
 		expect.Lacks(p.t, p.emails(), "tomorrow")
 		p.edit(func(a *m.ArrivalSeen) { a.Facts.At += 3 * 24 * 3600 })
@@ -121,7 +121,7 @@ var comings = map[string]func(*mailing){
 		p.equal(p.tasksOf(p.host, m.TaskMarkArrived)+p.tasksOf(p.host, m.TaskFinishPairing), 0)
 		expect.Lacks(p.t, p.emails(), "tomorrow")
 		p.at(2, 9)
-		p.sends("your guest is coming to stay tomorrow", "now lands tomorrow")
+		p.sends("Your guest is coming to stay tomorrow", "now lands tomorrow")
 	},
 	"the same driver is asked about a new time": func(p *mailing) {
 		p.do(p.lead, m.SetContact{Phone: new("01632 960111")})

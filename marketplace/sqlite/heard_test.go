@@ -89,7 +89,7 @@ var differences = map[string]func(*mailing){
 	},
 	"a change that she agreed to is confirmed by email, and nobody phones": func(p *mailing) {
 		p.extend()
-		p.sends("Extra rent: £98 from the guest, who pays you directly")
+		p.sends("Guest pays: £98", "They pay you directly")
 		p.do(p.founder, m.AnswerChange{Booking: p.booking, Agree: true})
 		p.wait(2)
 		p.equal(p.tasksOf(p.lead, "telephone"), 0)

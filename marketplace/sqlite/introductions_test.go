@@ -234,7 +234,7 @@ var introductions = map[string]func(*introducing){
 		p.hosts(twin, p.newGuest("Yemi", "RA2"), p.guest)
 		p.wants("[bed pickup]", 0)
 		text := p.send()
-		expect.Contains(p.t, text, "Yemi Quill\nFlight number: ZQ417\nGuest’s name: Zuri Quill")
+		expect.Contains(p.t, text, "Yemi Quill\nGuest’s name: Zuri Quill")
 		expect.Contains(p.t, text, "Going to: Guildford GU2")
 	},
 	"the guest's own trust decides": func(p *introducing) {

@@ -160,7 +160,7 @@ var failedPlans = map[string]func(*mailing){
 		p.do(p.host, m.TakeBackPairing{Pairing: p.lift().Pairing})
 		p.c.now = (p.dates.From - 1).Time().Add(12 * time.Hour)
 		p.equal(strings.Count(p.due()[0].Body, "Reference:"), 1)
-		p.sends("coming to stay tomorrow.\n\nPlease check your guest's right to rent")
+		p.sends("coming to stay tomorrow.", "Please check your guest's right to rent")
 	},
 	"upgrading sends nothing": func(p *mailing) {
 		p.request()

@@ -115,7 +115,7 @@ var mailings = map[string]func(*mailing){
 		for range 2 {
 			p.change(p.lead, func(a *m.ArrivalSeen) { a.Facts.At += 3600 })
 			even(p.t, p.lead, p.node)
-			p.sends("guest's landing time or airport has changed", "01632 960150", "you are picking up is now landing later.", p.page(p.lead).At.String())
+			p.sends("guest's flight has changed", "01632 960150", "you are picking up is now landing later.", p.page(p.lead).At.String())
 		}
 		p.change(p.lead, func(a *m.ArrivalSeen) { a.Facts.Airport = "MAN" })
 		even(p.t, p.lead, p.node)
@@ -148,7 +148,7 @@ var mailings = map[string]func(*mailing){
 		p.sends("sian@example.org", "Your booking has been cancelled")
 		p.do(p.lead, m.CorrectBooking{Booking: p.booking, Reinstate: true})
 		expect.Lacks(p.t, p.due()[0].Body, "gets your address")
-		p.sends("sian@example.org", "Can we restore a booking?")
+		p.sends("sian@example.org", "Can we restore a booking from 7 December?")
 		stay := p.stay(p.lead).Fold.Corrected.ReinstatedAs
 		p.do(p.lead, payment.Set{Booking: stay, Terms: m.PaymentTerms{Payer: m.PayerGuest}})
 		p.do(p.host, m.AcceptBooking{Booking: stay})
@@ -165,7 +165,7 @@ var mailings = map[string]func(*mailing){
 		p.do(p.lead, m.CorrectBooking{Booking: stay, Pays: payment.Set{Booking: stay, Terms: m.PaymentTerms{Payer: m.PayerTrust}}})
 		p.sends("sian@example.org", "Who pays your rent has changed", slept.From.Long(), slept.To.Long())
 		p.do(p.lead, m.CorrectBooking{Booking: stay, Week: 5000})
-		p.sends("sian@example.org", slept.From.Long(), slept.To.Long(), "New rent: £50 a week", "New total")
+		p.sends("sian@example.org", slept.From.Long(), slept.To.Long(), "New rent: £50 a week", "14 nights (was £220)")
 		expect.Contains(p.t, notice.CallSheet(sure(p.lead.Notices(p.t.Context(), stay)))[0].Summary(), slept.String())
 		p.do(p.lead, m.CorrectBooking{Booking: stay, Mistake: true})
 		p.sends("sian@example.org", "booked from "+p.dates.String(), "no rent is due")

@@ -50,7 +50,8 @@ type asking struct {
 	me    marketplace.Actor
 	self  marketplace.DeviceID
 
-	removed bool // see isRemoved
+	removed  bool                    // see isRemoved
+	packText []marketplace.Statement // see whenPaid
 
 	revision, members int64 // of the snapshot and of its system; zero within a command
 

@@ -226,6 +226,8 @@ func (a *asking) whoPaysBefore(ctx context.Context, booking marketplace.ID, depa
 	d.Fold.Facts.People, d.Fold.GuestsLeft = rows[own].Everyone, rows[own].Left
 	facts := marketplace.PaymentFactsOf(a.sys, a.me, foldable(entries), d.GuestOrg, a.today)
 	facts.OrgName = src.OrgName(facts.Org)
+	facts.WhenPaid, err = a.whenPaid(ctx, facts.Org)
+	src.keep(err)
 	facts.ImportedNights, err = a.importedNights(ctx, facts)
 	src.keep(err)
 	if _, b := src.Booking(booking); b != nil {

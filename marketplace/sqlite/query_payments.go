@@ -3,9 +3,11 @@ package sqlite
 import (
 	"context"
 	"slices"
+	"strings"
 
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/layout"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/visibility"
 )
@@ -38,8 +40,25 @@ func (a *asking) paymentFacts(ctx context.Context, org string) (f marketplace.Pa
 			return f, err
 		}
 	}
+	if f.WhenPaid, err = a.whenPaid(ctx, f.Org); err != nil {
+		return f, err
+	}
 	f.OrgName, err = a.org(ctx, f.Org)
 	return f, err
+}
+
+// whenPaid is [marketplace.PaymentFacts.WhenPaid]. It reads the pack text once, however many stays are priced.
+func (a *asking) whenPaid(ctx context.Context, org string) (_ string, err error) {
+	if a.packText == nil {
+		if a.packText, err = a.s.statements(ctx, a.querier, marketplace.WordsSet{}.Kind()); err != nil {
+			return "", err
+		}
+	}
+	found := marketplace.WordsOf(a.sys, a.packText, org, a.today).For(org, marketplace.TopicWhenPaid, marketplace.English)
+	if found == nil {
+		return "", nil
+	}
+	return strings.TrimRight(layout.Typed(found[0].Text), ".!") + ".", nil
 }
 
 // PaymentBooks returns an organisation's stays and exported lists. Only its leads and coordinators may ask.

@@ -43,7 +43,7 @@ var planPhrases = []phrase{
 		`request has closed|booking has ended|has been removed`),
 	says("departure", "", `stay ended on (DAY)`),
 	says("change", changeClosed, `weekly rent stay as they were|have agreed to the change`),
-	says("change", changeOpen, `like to change a booking|Proposed change: `),
+	says("change", changeOpen, `Can (?:your guests? (?:come|stay)|the stay end|we change the) |Proposed change: `),
 	says("landing", "", `pickup, [^.\n]*?(\d\d:\d\d)`),
 	says("landing", "", `lands(?: on|:) [^.\n]*?(\d\d:\d\d)`),
 	says("start", "", `Starts: (DAY)|arrival date is (?:now )?(DAY)`),
@@ -51,9 +51,13 @@ var planPhrases = []phrase{
 	says("number", "", `(?i)(?:Guest’s phone|\. Phone)(?: number)?: (07700 \d+)`),
 }
 
+// onePayer is the row of someone who pays the whole rent.
+const onePayer = `pays[a-z ]*: (POUNDS) for \d+ nights?(?:$|,| \()`
+
 var termPhrases = []phrase{
 	says("leaves", "", `(?:Leaves: \w+|New leaving date: \w+|(?:”,|stay is(?: now)? from) DAY to) (DAY)`),
 	says("arrives", "", `(?:Arrive[sd]: \w+|New arrival date: \w+|”,|stay is(?: now)? from) (DAY)`),
+	says("total", "", onePayer),
 	says("total", "", `(?:Total:|New total:|total rent is) (POUNDS)`),
 	says("payer", "guest", `Guest pays|The guest pays`),
 	says("payer", "trust", `Trust pays|guest does not pay`),

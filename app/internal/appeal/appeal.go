@@ -38,6 +38,8 @@ type Appeal struct {
 	cap    marketplace.Cap
 	checks safety.Checks
 	terms  marketplace.PaymentTerms
+
+	whenPaid string
 }
 
 // Read returns the appeal of the user's own trust.
@@ -59,6 +61,7 @@ func Read(ctx context.Context, from Source, ref *assets.Reference, me marketplac
 		a.Area = guess.Area
 	}
 	pays, err := from.PaymentFacts(ctx, me.Org)
+	a.whenPaid = payment.WhenPaid(pays)
 	if current := payment.DefaultOn(pays, a.today).Terms; current == payment.LatestDefault(pays).Terms {
 		a.terms = current // terms that are about to change would be wrong for some of the guests
 	}

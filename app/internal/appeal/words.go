@@ -64,7 +64,7 @@ func (a Appeal) content() (*content, error) {
 		Earn: "You could earn up to", Sum: week.String(), Basis: a.basis(week),
 		Example: paragraph{plain("That is about "), bold(example), plain(".")},
 		Offer:   signup.BlankRoom(a.Mailbox, a.trust),
-		How:     "This opens an email with 5 short questions. You do not need an app.", Assurance: "You can still say no later.",
+		How:     "This opens an email with 6 short questions. You do not need an app.", Assurance: "You can still say no later.",
 		Next: "What happens next", Steps: a.steps(), Needs: needs(), Tax: a.tax(week), Help: a.otherHelp(), Questions: a.questions(),
 		SmallPrint: []string{
 			strings.ReplaceAll(signup.Privacy, "\n\n", " "),
@@ -102,12 +102,11 @@ func (a Appeal) steps() []step {
 	return []step{
 		{"We contact you", checks},
 		{"You choose", "We send you the dates and the rent. You accept or decline each request."},
-		{"You are paid", whoPays(a.terms)},
+		{"You are paid", whoPays(a.terms, a.whenPaid)},
 	}
 }
 
-func whoPays(t marketplace.PaymentTerms) string {
-	const monthly = "We send this to finance after each month ends."
+func whoPays(t marketplace.PaymentTerms, monthly string) string {
 	guest := strings.TrimSpace("pays you "+payment.Frequencies[t.When].Words) + "."
 	if t.ViaTrust {
 		guest = "pays us, and we pay you."

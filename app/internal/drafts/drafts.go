@@ -32,8 +32,7 @@ const Advice = "In classic Outlook, open each .eml file and send it. For new Out
 // FileName changes with what the draft says, so that an old file cannot stand for newer news.
 func FileName(d notice.Draft) string {
 	words := strings.FieldsFunc(strings.ToLower(d.Who), func(r rune) bool { return !unicode.IsLetter(r) })
-	subject := strings.TrimPrefix(d.Subject, "[secure] ") // listing a domain is not news
-	return fmt.Sprintf("%.40s-%.4x.eml", strings.Join(words, "-"), sha256.Sum256(fmt.Append(nil, d.To, subject, d.Sent)))
+	return fmt.Sprintf("%.40s-%.4x.eml", strings.Join(words, "-"), sha256.Sum256(fmt.Append(nil, d.To, d.Sent)))
 }
 
 // Save writes a file for each draft, and a page with all of them. It refuses a folder that has other files, which could
@@ -48,7 +47,7 @@ func Save(ctx context.Context, folder string, all []notice.Draft, agreements ...
 	var emails []webmail.Email
 	for _, d := range all {
 		listed := webmail.Email{Who: d.Who, To: d.To, Subject: d.Subject, Body: d.Body, Caution: d.Caution()}
-		email, name := eml.Draft{To: d.To, Subject: d.Subject, Body: d.Body + "\n"}, FileName(d)
+		email, name := eml.Draft{To: d.To, Subject: d.Subject, Body: d.Body + "\n", HTML: d.HTML}, FileName(d)
 		if i := slices.IndexFunc(agreements, func(a Agreement) bool { return a.draft == name }); i >= 0 {
 			file := agreements[i].file
 			beside := strings.TrimSuffix(name, ".eml") + "-" + file.Name // for webmail; it names the host, to prevent a mix-up

@@ -54,6 +54,7 @@ type form struct {
 func newForm(desk ui.Desk, stored details) *form {
 	f := &form{desk: desk, stored: stored, whoPays: xwidget.VBox(look.Space8)}
 	calls, emails := f.askWhoToCall(), f.askAboutEmails()
+	pays := xwidget.VBox(look.Space16, f.whoPays, f.askWhenPaid())
 	f.showWhoPays()
 	var fields []*xwidget.Field
 	for _, q := range f.questions {
@@ -62,7 +63,7 @@ func newForm(desk ui.Desk, stored details) *form {
 	f.errors = xwidget.NewErrorSummary(fields...)
 	f.content = xwidget.NewForm(f.save, xwidget.VBox(look.PageGap, f.errors, xwidget.Columns(2, 380, look.PageGap,
 		xwidget.NewTitledCard("Who guests can call", calls),
-		xwidget.VBox(look.PageGap, xwidget.NewTitledCard("Emails", emails), xwidget.NewTitledCard("Who usually pays", f.whoPays)))))
+		xwidget.VBox(look.PageGap, xwidget.NewTitledCard("Emails", emails), xwidget.NewTitledCard("Who usually pays", pays)))))
 	return f
 }
 
@@ -138,7 +139,7 @@ func (f *form) askAboutEmails() fyne.CanvasObject {
 			return f.packText(topicMailbox, address), err
 		})
 	domains := f.ask("Work email domains that can receive guests’ details (optional)",
-		"For example, nhs.net. Confirmed hosts and volunteers there can be emailed a guest’s name and flight. "+
+		"For example, nhs.net. Confirmed hosts and volunteers there can be emailed a guest’s name, and drivers the flight. "+
 			"A request to a host can include the lead’s note. "+
 			"Ask your data protection officer first, because Settle cannot erase an email.",
 		strings.Join(f.stored.domains.Domains, ", "), func(text string) (marketplace.Command, error) {
@@ -146,6 +147,15 @@ func (f *form) askAboutEmails() fyne.CanvasObject {
 			return marketplace.SetMailDomains{Domains: text}, err
 		})
 	return xwidget.VBox(look.Space16, mailbox.Field, domains.Field)
+}
+
+func (f *form) askWhenPaid() fyne.CanvasObject {
+	topic, _ := pack.TopicOf(marketplace.TopicWhenPaid)
+	was := f.stored.words.Current(f.desk.Me().Org, topic.Key, marketplace.English).Text
+	q := f.ask(topic.Heading+" (optional)", topic.Hint, was, func(text string) (marketplace.Command, error) {
+		return f.packText(topic.Key, text), nil
+	})
+	return q.Field
 }
 
 // showWhoPays asks for the first default on the page. A change needs a date, so it has its own dialog.

@@ -1,0 +1,69 @@
+package notice
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"settle.example/settle/marketplace"
+)
+
+// A subject gives the event and its date, so that no 2 about a stay are alike. It has no name or typed text, and never
+// the day on which a guest left early.
+
+func (n *Notice) subject() string {
+	event, asks := strings.CutSuffix(n.wording().subject, "?")
+	if event = n.withDate(event); asks {
+		event += "?"
+	}
+	return n.tag().Subject(event)
+}
+
+func (n *Notice) withDate(event string) string {
+	switch n.Key.Kind {
+	case marketplace.TaskAnswerChange:
+		return event + n.changeInSubject()
+	case kindChangeMade:
+		return event + ": " + dayAndMonth(n.Dates.From) + " to " + dayAndMonth(n.Dates.To) + n.ifRepeated()
+	case kindMoved:
+		return event + ": " + marketplace.LandingWords(n.Lands, "2 January") + n.ifRepeated()
+	case marketplace.TaskAnswerRequest, marketplace.TaskAnswerPairing:
+		if !n.Meeting.IsZero() {
+			return event + " on " + dayAndMonth(n.firstDay())
+		}
+		return event + " from " + dayAndMonth(n.firstDay())
+	case kindConfirmed, kindCancelled, kindWithdrawn, kindIntroduction:
+		return event + ": " + dayAndMonth(n.firstDay()) + n.ifRepeated()
+	}
+	return event + cmp.Or(n.ifRepeated(), ", updated "+dayAndMonth(n.arose.Date()))
+}
+
+func (n *Notice) changeInSubject() string {
+	switch next := cmp.Or(n.change.Dates, n.Dates); {
+	case next.From != n.Dates.From:
+		return " to start on " + dayAndMonth(next.From)
+	case next.To != n.Dates.To:
+		return " to end on " + dayAndMonth(next.To)
+	}
+	return "'s rent from " + dayAndMonth(max(n.Dates.From, cmp.Or(n.change.RentFrom, n.change.Asked.Date())))
+}
+
+// ifRepeated tells a notice from an earlier one of its kind.
+func (n *Notice) ifRepeated() string {
+	if !slices.ContainsFunc(n.Given, func(g Given) bool { return g.Key.Kind == n.Key.Kind && g.Key != n.Key }) {
+		return ""
+	}
+	return ", updated " + n.arose.Time().In(marketplace.London).Format("2 January at 15:04")
+}
+
+func (n *Notice) firstDay() marketplace.Date {
+	switch {
+	case !n.Room.IsZero():
+		return n.Dates.From
+	case !n.Meeting.IsZero():
+		return n.pickupDay()
+	}
+	return max(n.Arrives, cmp.Or(n.AskedAt, n.Since).Date())
+}
+
+func dayAndMonth(d marketplace.Date) string { return d.Time().Format("2 January") }

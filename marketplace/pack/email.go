@@ -1,0 +1,142 @@
+package pack
+
+import (
+	"cmp"
+	"slices"
+
+	"settle.example/settle/internal/lazy/regexp"
+	"settle.example/settle/internal/orgname"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/layout"
+	"settle.example/settle/marketplace/payment"
+)
+
+// coveringNote is the email that goes with the pack. A reply quotes it into the team's mailbox, so the address and the host's
+// name stay in the attachments.
+func (p *Pack) coveringNote() (subject string, body layout.Email) {
+	subject, body = p.news()
+	body = slices.Concat(layout.Paragraphs(join(" ", "Hello", p.greetedAs())+","), body, layout.Email{{Contact: p.signOff()}})
+	if p.me.Rehearsal {
+		return practiceTag + subject, append(layout.Email{{Small: practiceWarning}}, body...)
+	}
+	return subject, body
+}
+
+func (p *Pack) news() (subject string, body layout.Email) {
+	const dayAndMonth = "2 January"
+	today := p.Journey.Today.Time().Format(dayAndMonth)
+	if p.Arrival.Closed {
+		return "Your plans with us, updated " + today, layout.Email{
+			{Heading: "Your plans with us no longer apply"}, {Text: "Do not use any pack that we sent you before."},
+		}
+	}
+	subject = "Your arrival pack for " + p.expectedOn().Time().Format(dayAndMonth)
+	heading, opening, check := "We are expecting you on "+p.expectedOn().Time().Format("Monday "+dayAndMonth), "", ""
+	attached := "Your arrival pack is attached. Please save it on your phone before you travel. " +
+		"The web page (.html) is made for your phone. The .ics file adds your key dates to your calendar."
+	if p.hasArrived() {
+		heading, attached = "Here are the details of your stay", "Your pack is attached. The web page (.html) is made for your phone."
+	}
+	sent, changed := p.Sent()
+	if !sent.IsZero() {
+		attached = "Please save the attached pack on your phone. This pack replaces the one that we sent on " + sent.Long() + "."
+	}
+	if !sent.IsZero() && changed != "" {
+		var paysAnew bool
+		opening, paysAnew = p.whatChanged()
+		subject, check = "Your updated arrival pack, sent "+today, "If this is not what you expected, please reply and tell us."
+		if from := p.paysFrom(); paysAnew && !from.IsZero() {
+			heading = "You pay rent from " + from.Time().Format(dayAndMonth)
+			subject, check = heading+", updated "+today, check+" Ask your host to amend any agreement that you have signed."
+		}
+	}
+	body = layout.Email{{Heading: heading}, {Text: opening}, {Terms: p.travelRows()}}
+	return subject, slices.Concat(body, p.bill(), layout.Paragraphs(check, attached))
+}
+
+// expectedOn never takes a first working day for the day of moving in.
+func (p *Pack) expectedOn() marketplace.Date {
+	if len(p.stays) > 0 && marketplace.FirstNightFor(p.stays[0].Dates, &p.Journey).BeforeWork {
+		return min(p.Arrival.At.Date(), p.stays[0].Dates.From)
+	}
+	return p.Arrival.At.Date()
+}
+
+func (p *Pack) paysFrom() (first marketplace.Date) {
+	for _, s := range p.stays {
+		_, share := s.pay.Parts()
+		first = cmp.Or(first, share.Nights.From)
+	}
+	return first
+}
+
+func (p *Pack) travelRows() []layout.Row {
+	if p.hasArrived() || !p.flies() {
+		return nil
+	}
+	meets := layout.Row{Label: "Meeting you"}
+	meets.Value, meets.Detail = p.meeter()
+	switch driver, own := p.acceptedPickup(), &p.Arrival.Personal; {
+	case driver != nil:
+		meets.Value, meets.Detail = firstName(driver.Volunteer, "A colleague"), driver.VolunteerPhone
+	case meets.Value != "":
+	case !p.Arrival.PickupArranged:
+		meets.Value, meets.Note = "Nobody yet", "Before you fly, ask us how to get from the airport."
+	case own.MakesOwnWay():
+		meets.Value, meets.Note = "Nobody", "You are making your own way."
+	case own.TaxiWords() != "":
+		meets.Value, meets.Detail = "A taxi", join(", ", own.Taxi, own.TaxiPhone)
+	default:
+		meets.Value = "As you agreed with us"
+	}
+	if meets.Detail != "" {
+		meets.Detail = "(" + fromAbroad(meets.Detail) + ")"
+	}
+	lands := layout.Row{Label: "You land", Value: marketplace.LandingWords(p.Arrival.At, "2 January"), Detail: labelled("at ", p.airportName())}
+	return []layout.Row{lands, meets}
+}
+
+// bill has the same rows as the host's terms, but only the guest's own part of a shared room's rent.
+func (p *Pack) bill() (all layout.Email) {
+	for _, s := range p.stays {
+		rows := s.pay.Rows(payment.ToGuest)
+		terms := []layout.Row{{Label: "Your room", Value: rows.Nights.String()}}
+		if rows.Guest != (payment.Row{}) {
+			terms = append(terms, layout.Row(rows.Rent))
+		} else if s.pay.Recorded() && !mayPayRent(s) {
+			rows.Trust = payment.Row{Label: "You pay", Value: "No rent"}
+		}
+		for _, row := range rows.Payers() {
+			terms = append(terms, layout.Row(row))
+		}
+		all = append(all, layout.Part{Terms: terms}, layout.Part{Text: s.openPayment()})
+		if s.ArrivedOn.IsZero() && s.People == 1 && marketplace.FirstNightFor(s.Dates, &p.Journey).Undecided {
+			all = append(all, layout.Part{Text: "These dates may change. Rent starts on the night you move in."})
+		}
+	}
+	all = append(all, layout.Paragraphs(p.cost(false)[2:]...)...)
+	for _, nights := range p.bedless() {
+		all = append(all, layout.Part{Text: "We have not confirmed a bed from " + nights.String() + ". Please contact us."})
+	}
+	return all
+}
+
+func (p *Pack) signOff() []string {
+	lines := []string{join(", ", p.me.Name, orgname.Short(p.Facts.OrgName))}
+	team := p.team()
+	if i := slices.IndexFunc(team, contact.hasPhone); i >= 0 {
+		lines = append(lines, "For help, call "+team[i].Who+": "+fromAbroad(team[i].Contact))
+	} else if written := p.written("phone"); written != nil {
+		lines = append(lines, "For help: "+fromAbroad(written[0].Text))
+	}
+	if number := p.outOfHours().Text; number != "" {
+		lines = append(lines, "Out of hours: "+fromAbroad(number))
+	}
+	return lines
+}
+
+// ukNumber leaves out freephone numbers, which only work without the country code.
+var ukNumber = regexp.MustCompile(`(^|[^\d+)] )0([1237](?:[ -]?\d){9})\b`)
+
+// fromAbroad adds the country code, which the guest's phone needs.
+func fromAbroad(text string) string { return ukNumber.ReplaceAllString(text, "$1+44 $2") }

@@ -1,0 +1,303 @@
+package sqlite_test
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"flag"
+	"fmt"
+	"html"
+	"io"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/emersion/go-message/mail"
+
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/leaver"
+	"settle.example/settle/marketplace/notice"
+	packs "settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/reply"
+)
+
+var emailFolder = flag.String("emails", "", "a folder in which TestEveryEmail keeps its emails")
+
+// postbag is one invented scheme, whose host, driver and buddy only have email.
+type postbag struct {
+	*mailing
+	way, folder         string
+	priya, graham, mira m.ID
+	sent                []posted
+}
+
+type posted struct{ step, to, subject, text, page string }
+
+// TestEveryEmail writes each email into a folder, in order, as text and as a web page.
+func TestEveryEmail(t *testing.T) {
+	for _, way := range []string{"draft", "relay"} {
+		t.Run(way, func(t *testing.T) {
+			b := newPostbag(t, way)
+			b.delayedAndExtendedStay()
+			toHost := slices.DeleteFunc(slices.Clone(b.sent), func(e posted) bool { return e.to != "priya" })
+			total := 0
+			for _, e := range toHost {
+				total += e.words()
+				limit := map[string]int{"request": 95, "confirmed": 190, "late": 125, "new-dates": 125, "longer": 100}[e.step]
+				if extra := map[string]int{"relay": 45}[way]; limit > 0 && e.words() > limit+extra {
+					t.Errorf("%d words are too many:\n%s", e.words(), e.text)
+				}
+			}
+			t.Logf("The host of a delayed and extended stay gets %d emails and %d words", len(toHost), total)
+			b.plansThatFail()
+			b.hostWithSettle()
+		})
+	}
+}
+
+func newPostbag(t *testing.T, way string) *postbag {
+	p := &mailing{plan: &plan{t: t}}
+	p.founder, p.c = found(t)
+	p.lead = invite(t, p.founder, p.c, t.TempDir(), "Ann Marsh", "RA2", m.RoleLead)
+	p.node = invite(t, p.founder, p.c, t.TempDir(), "IT", "RA2", m.RoleVolunteer)
+	p.host = p.lead // she answers for everyone
+	evenAll(t, p.founder, p.lead, p.node)
+	b := &postbag{mailing: p, way: way, folder: filepath.Join(cmp.Or(*emailFolder, t.TempDir()), way)}
+	expect.NoError(t, os.MkdirAll(b.folder, 0o700))
+	if way == "relay" {
+		p.do(p.founder, m.NameNode{Device: p.node.Device()})
+		p.do(p.lead, m.SetMailDomains{Domains: "example.org"})
+	}
+	b.priya, b.graham, b.mira = b.member("Priya Nair"), b.member("Graham Tull"), b.member("Mira Das")
+	p.do(p.lead, m.SetContact{Phone: new("01632 960101")})
+	terms := m.PaymentTerms{Payer: m.PayerTrust, Nights: 28, When: m.WeeklyInAdvance}
+	p.do(p.lead, payment.SetDefault{Org: "RA2", From: m.DateOf(p.c.now), Terms: terms})
+	p.do(p.lead, m.SetWords{Org: "RA2", Topic: m.TopicWhenPaid, Text: "We pay on the 26th of the next month"})
+	listing, checked := room(), m.DateOf(p.c.now)-5
+	listing.Facts.Home = p.do(p.lead, m.AddHome{For: b.priya, LodgerLimit: 2, Address: "4 Invented Road"})
+	listing.Safety = m.RoomSafety{VouchedBy: "Ward manager", Gas: checked, SmokeAlarm: checked, COAlarm: checked, Electrical: checked}
+	listing.For, listing.Week, listing.Live, listing.Facts.Guests = b.priya, 105_00, true, 2
+	p.room = p.do(p.lead, listing)
+	p.dates = m.Range{From: m.DateOf(p.c.now) + 35, To: m.DateOf(p.c.now) + 63}
+	p.guest = b.expect("Anjali", p.dates.From)
+	return b
+}
+
+func (b *postbag) member(name string) m.ID {
+	id := m.PersonOf(do(b.t, b.founder, m.ImportPerson{Name: name, Org: "RA2", Roles: m.RoleHost | m.RoleVolunteer}).Refs[0])
+	b.do(b.founder, m.SetContact{Person: id, Email: new(strings.ToLower(strings.Fields(name)[0]) + "@example.org")})
+	return id
+}
+
+func (b *postbag) expect(name string, on m.Date) m.ID {
+	return b.do(b.lead, m.RecordArrival{
+		Facts:    m.ArrivalFacts{Org: "RA2", Group: "nurse", At: m.InstantOf(on.Time().Add(450 * time.Minute)), Airport: "LHR", Nights: 28},
+		Personal: m.Personal{Given: name, Family: "Thomas", Flight: "ZZ123", Phone: "07700 900200", Email: name + "@example.net"},
+	})
+}
+
+func (b *postbag) ask(volunteer m.ID, kind m.OfferKind) m.ID {
+	offer := b.do(b.lead, m.MakeOffer{Facts: m.OfferFacts{Volunteer: volunteer, Org: "RA2", Kind: kind, Capacity: 2}})
+	return b.do(b.lead, m.AskVolunteer{Offer: offer, Arrival: b.guest})
+}
+
+func (b *postbag) delayedAndExtendedStay() {
+	b.booking = b.do(b.lead, m.RequestBooking{Room: b.room, Arrivals: []m.ID{b.guest}, Dates: b.dates})
+	pickup, buddy := b.ask(b.graham, m.OfferPickup), b.ask(b.mira, m.OfferBuddy)
+	b.post("request")
+	b.post("confirmed", m.AcceptBooking{Booking: b.booking, Via: m.ViaPhone}, m.ConfirmBooking{Booking: b.booking},
+		m.AcceptPairing{Pairing: pickup, Phone: "07700 900117"}, m.AcceptPairing{Pairing: buddy})
+	b.postPack("We are expecting you on Monday 7 December", "Meeting you: Graham (+44 7700 900117)", "You pay: No rent", "+44 1632 960101")
+	b.at(-20, 9)
+	b.post("check")
+	b.edit(func(a *m.ArrivalSeen) { a.Facts.At += 7 * 24 * 3600 })
+	b.post("late")
+	b.dates = m.Range{From: b.dates.From + 7, To: b.dates.To + 7}
+	b.post("new-dates", m.ProposeChange{Booking: b.booking, Side: m.SideGuest, Dates: b.dates})
+	b.post("moved", m.AnswerChange{Booking: b.booking, Agree: true}, m.StillGo{Pairing: pickup, Lands: b.page(b.lead).At, Airport: "LHR"})
+	b.postPack("Monday 14 December")
+	b.at(-1, 9)
+	b.post("day-before")
+	b.at(0, 15)
+	b.post("arrived", m.MarkArrived{Booking: b.booking}, m.RecordRightToRent{Booking: b.booking, On: b.dates.From, ByHost: true})
+	b.at(21, 9)
+	b.dates.To += 24
+	b.post("longer", m.ProposeChange{Booking: b.booking, Side: m.SideGuest, Dates: b.dates})
+	b.post("extended", m.AnswerChange{Booking: b.booking, Agree: true})
+	b.postPack("You pay rent from 11 January", "You pay your host: £360", "£105 a week")
+}
+
+func (b *postbag) plansThatFail() {
+	b.post("lower-rent", m.ProposeChange{Booking: b.booking, Side: m.SideGuest, Week: 98_00})
+	b.wait(40)
+	b.post("unanswered")
+	b.post("change-off", m.AnswerChange{Booking: b.booking})
+	b.post("payer", payment.Set{Booking: b.booking, Terms: m.PaymentTerms{Payer: m.PayerTrust}})
+	b.post("already-agreed", m.CorrectBooking{Booking: b.booking, Dates: m.Range{To: b.dates.To + 2}, Agreed: true})
+	b.post("corrected", m.CorrectBooking{Booking: b.booking, Dates: m.Range{From: b.dates.From + 1}})
+	b.edit(func(a *m.ArrivalSeen) { a.Personal.Family, a.Personal.Phone = "<b>Tomas</b>", "07700 900201" })
+	b.post("new-details", m.SetContact{Phone: new("01632 960102")})
+	b.do(b.lead, m.MarkLeft{Booking: b.booking, On: m.DateOf(b.c.now)})
+	b.postDraft("left", notice.CallSheet(sure(b.lead.Notices(b.t.Context(), b.booking)))[0])
+
+	next := m.Range{From: b.dates.To + 7, To: b.dates.To + 35}
+	b.guest = b.expect("Bina", next.From)
+	request := m.RequestBooking{Room: b.room, Arrivals: []m.ID{b.guest, b.expect("Cara", next.From)}, Dates: next}
+	first, pickup := b.do(b.lead, request), b.ask(b.mira, m.OfferPickup)
+	b.post("sharers")
+	b.post("withdrawn", m.WithdrawBooking{Booking: first}, m.AcceptPairing{Pairing: pickup})
+	b.booking = b.do(b.lead, request)
+	b.post("both-confirmed", m.AcceptBooking{Booking: b.booking, Via: m.ViaPhone}, m.ConfirmBooking{Booking: b.booking})
+	b.post("one-fewer", m.RemoveGuest{Booking: b.booking, Arrival: request.Arrivals[1]})
+	b.edit(func(a *m.ArrivalSeen) { a.Facts.At += 3 * 24 * 3600 })
+	b.post("kept", m.Arrange{Arrival: b.guest, Gap: m.GapAstray})
+	b.post("cancelled", m.CancelBooking{Booking: b.booking, Side: m.SideGuest}, m.TakeBackPairing{Pairing: pickup})
+	b.post("new-address", m.SetContact{Person: b.mira, Email: new("m.das@example.org")})
+}
+
+// hostWithSettle has the emails that are left.
+func (b *postbag) hostWithSettle() {
+	b.host = invite(b.t, b.founder, b.c, b.t.TempDir(), "Siân Rees", "RA2", m.RoleHost)
+	b.meet()
+	b.room = live(b.t, b.host, b.c, 0)
+	b.do(b.host, m.SetContact{Email: new("sian@example.org")})
+	b.dates = m.Range{From: m.DateOf(b.c.now) + 10, To: m.DateOf(b.c.now) + 38}
+	b.guest = b.expect("Dara", b.dates.From)
+	b.post("ignored", m.RequestBooking{Room: b.room, Arrivals: []m.ID{b.guest}, Dates: b.dates})
+	b.at(-4, 9)
+	b.post("expired")
+	b.booking = b.do(b.lead, m.RequestBooking{Room: b.room, Arrivals: []m.ID{b.guest}, Dates: b.dates})
+	b.do(b.host, m.AcceptBooking{Booking: b.booking})
+	b.post("booked", m.ConfirmBooking{Booking: b.booking})
+	b.post("message", m.WriteLetter{About: b.booking, Text: "Three suitcases"})
+	b.do(b.host, m.ProposeChange{Booking: b.booking, Dates: m.Range{From: b.dates.From, To: b.dates.To - 1}})
+	b.post("her-change", m.AnswerChange{Booking: b.booking, Agree: true})
+	ann := b.person(b.lead)
+	b.lead = invite(b.t, b.founder, b.c, b.t.TempDir(), "Bea Moss", "RA2", m.RoleLead)
+	b.meet()
+	b.do(b.founder, leaver.Leave{Person: ann, Successor: b.person(b.lead), Phone: "01632 960103"})
+	b.post("new-lead")
+	b.at(2, 9)
+	b.post("no-show", m.MarkNoShow{Booking: b.booking})
+}
+
+// post runs the lead's commands, and sends whatever is then due.
+func (b *postbag) post(step string, commands ...m.Command) {
+	b.t.Helper()
+	for _, c := range commands {
+		b.do(b.lead, c)
+	}
+	for _, e := range sure(b.node.DueEmailsOverTLS(b.t.Context(), 0)) {
+		text, page := e.Parts("leads@example.org")
+		b.do(b.node, e.Record(m.NoticeMailed))
+		b.keep(posted{step, e.To, e.Subject, text, page})
+	}
+	for _, n := range notice.CallSheet(sure(b.lead.Notices(b.t.Context(), m.ID{}))) {
+		if b.way == "draft" && len(notice.Drafts([]notice.Notice{n}, m.InstantOf(b.c.now))) > 0 {
+			b.postDraft(step, n)
+		}
+	}
+}
+
+func (b *postbag) postDraft(step string, n notice.Notice) {
+	if with, suits := n.WithAgreement(); suits {
+		n = with
+	}
+	d := n.Draft(m.InstantOf(b.c.now))
+	b.do(b.lead, d.Sent)
+	b.keep(posted{step, d.To, d.Subject, d.Body, d.HTML})
+}
+
+func (b *postbag) postPack(wants ...string) {
+	pack := sure(packs.Read(b.t.Context(), b.lead, b.guest, b.c.now))
+	var file bytes.Buffer
+	onlyDraft := func(_ context.Context, path, _ string, write func(io.Writer) error) error {
+		if filepath.Ext(path) != ".eml" {
+			return nil
+		}
+		return write(&file)
+	}
+	sure(packs.Folder{Path: b.t.TempDir(), Web: true, Drafts: true, Write: onlyDraft}.Save(b.t.Context(), []packs.Member{pack.WithGaps()}))
+	draft := sure(mail.CreateReader(&file))
+	part := func() string {
+		return strings.ReplaceAll(string(sure(io.ReadAll(sure(draft.NextPart()).Body))), "\r", "")
+	}
+	e := posted{"pack", "anjali", sure(draft.Header.Subject()), part(), part()}
+	for _, want := range wants {
+		expect.Contains(b.t, e.text, want)
+	}
+	expect.Lacks(b.t, e.text, "Priya")
+	b.keep(e)
+	b.do(b.lead, pack.MarkSent())
+}
+
+var (
+	notRead    = regexp.MustCompile(`(?m)^.*practice system.*$|<mailto:\S+`)
+	notLetters = regexp.MustCompile(`(?m)<mailto:\S+|^\d\. |[^\pL\d]`)
+	markup     = regexp.MustCompile(`<style>.*</style>|<[^>]*>`)
+	tagged     = regexp.MustCompile(`\(([0-9a-f]{10})\)`)
+)
+
+func (e posted) words() int { return len(strings.Fields(notRead.ReplaceAllString(e.text, ""))) }
+
+// keep checks what holds for every email, and writes its files.
+func (b *postbag) keep(e posted) {
+	e.to, _, _ = strings.Cut(e.to, "@")
+	name := filepath.Join(b.folder, fmt.Sprintf("%s-%02d-%s", e.to, len(b.sent), e.step))
+	expect.NoError(b.t, os.WriteFile(name+".txt", []byte(e.subject+"\n\n"+e.text), 0o600))
+	expect.NoError(b.t, os.WriteFile(name+".html", []byte(e.page), 0o600))
+	b.check(e)
+	b.sent = append(b.sent, e)
+}
+
+func (b *postbag) check(e posted) {
+	inPage := html.UnescapeString(markup.ReplaceAllString(e.page, " "))
+	expect.Equal(b.t, notLetters.ReplaceAllString(inPage, ""), notLetters.ReplaceAllString(e.text, ""), "the words of both parts")
+	expect.Contains(b.t, e.page, "<h1")
+	for _, unwanted := range []string{"<img", "<link", "url(", `="http`, "<b>Tomas", "Invented Road", "07700 90020"} {
+		expect.Lacks(b.t, e.page, unwanted)
+	}
+	expect.Lacks(b.t, e.subject, "Anjali")
+	expect.Equal(b.t, slices.ContainsFunc(b.sent, func(x posted) bool { return x.subject == e.subject }), false, e.subject, "is repeated")
+	if e.to == "priya" {
+		expect.Lacks(b.t, e.text, "ZZ123")
+		expect.Lacks(b.t, e.text, "after each month")
+	}
+	if slices.Contains([]string{"request", "new-dates", "longer"}, e.step) && strings.HasSuffix(e.subject, "]") {
+		b.checkReplies(e)
+	}
+}
+
+// checkReplies answers above each part of a question, and above the same question as 0.10.0 wrote it.
+func (b *postbag) checkReplies(e posted) {
+	earlier := string(sure(os.ReadFile(filepath.Join("testdata", "emails-0.10.0", b.way+"-"+e.to+"-"+e.step+".txt"))))
+	earlier = strings.ReplaceAll(earlier, "REF", tagged.FindStringSubmatch(e.subject)[1])
+	const plain = "\nYes\n\n-----Original Message-----\nFrom: Settle\n\n"
+	for _, body := range []string{plain + e.text, plain + earlier, "Content-Type: text/html; charset=utf-8\n\n<p>Yes</p><blockquote>" + e.page} {
+		for added, want := range map[string]bool{"": true, "Not on Sundays. ": false} {
+			var inbox reply.Mail
+			quoted := strings.Replace(body, "Recruitment lead:", added+"Recruitment lead:", 1)
+			inbox.Add("reply.eml", strings.NewReader("From: "+e.to+"@example.org\nSubject: RE: "+e.subject+"\n"+quoted))
+			item := sure(reply.Preview(b.t.Context(), b.lead, inbox)).Items[0]
+			expect.Equal(b.t, item.Outcome == reply.Ready, want, e.step, item.Reason, item.Text())
+		}
+	}
+}
+
+func TestATrustSaysWhenItPaysItsOwnGuestsHosts(t *testing.T) {
+	p := newMailing(t)
+	p.do(p.lead, p.trustPays())
+	note := func() string { return sure(p.host.WhoPays(t.Context(), p.booking)).Rows(payment.ToHost).Trust.Note }
+	p.do(p.founder, m.SetWords{Org: "RA2", Topic: m.TopicWhenPaid, Text: "The host’s trust pays weekly."})
+	expect.Equal(t, note(), "We send this to finance after each month ends.")
+	p.do(p.lead, m.SetWords{Org: "RXX", Topic: m.TopicWhenPaid, Text: "We pay on the 26th,\nsee pay.example/now"})
+	expect.Equal(t, note(), "We pay on the 26th, see [link removed].")
+	_, err := p.lead.Do(t.Context(), m.SetWords{Org: "RXX", Topic: m.TopicWhenPaid, Text: strings.Repeat("Soon. ", 30)})
+	expect.Contains(t, m.Sentence(err), "one sentence")
+}

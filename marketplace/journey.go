@@ -311,8 +311,12 @@ type Journey struct {
 
 	Closed      bool // their record is
 	Followed    bool // their stay did not end before [JourneyInput.Upgraded]
-	HostedUntil Date // the end of their last stay that was confirmed in Settle; zero unless Followed
-	Heard       Date // the last call, contact or email from them since they landed; zero if there is none
+	HostedUntil Date // the end of their last stay that was confirmed in Settle or arranged outside it; zero unless Followed
+	Heard       Date // the last call with them, or email from them, since they landed; zero if there is none
+	Called      Date // the same, for calls alone
+
+	AnswersFrom  Instant // earlier answers about a stay are from before the landing, or before a call was undone
+	LeftToOthers bool    // the reader has hosted them, and another lead can phone them
 
 	plan       GuestPlan
 	callsAgain bool  // see [planner.isForEarlierLanding]

@@ -8,7 +8,7 @@ import (
 // firstCall is how a lead learns that someone is missing or unsafe.
 const firstCall = "checkin_1"
 
-// comesWithBed is the steps that a confirmed bed starts, even if nobody has begun the journey.
+// comesWithBed is the steps that a bed of any kind starts, even if nobody has begun the journey.
 var comesWithBed = []string{StepPack, firstCall, "checkin_28", "checkin_182"}
 
 // HasStarted reports whether a step can be someone's task.
@@ -33,10 +33,62 @@ func (p *planner) readHosting() {
 			until = max(until, b.nights().To)
 		}
 	}
-	p.Followed = cmp.Or(max(until, p.StayEnds), p.wanted.To) > p.in.Upgraded
+	for _, x := range p.in.Arrival.Arranged {
+		wasOver := x.Days.To <= max(p.in.CallsWidened, p.log.recorded)
+		if x.Gap == GapBed && !wasOver && !p.Closed && !p.in.Arrival.standsForHome(x) {
+			until = max(until, x.Days.To)
+		}
+	}
+	ends := cmp.Or(max(until, p.StayEnds), p.wanted.To)
+	p.Followed, p.isHistory = ends > p.in.Upgraded, ends <= p.in.CallsWidened
 	if p.Followed {
 		p.HostedUntil = until
 	}
+	p.LeftToOthers = p.IsHost(p.in.Reader.Person) && p.anotherLeadCanCall()
+}
+
+func (b JourneyBed) mayBeUsed() bool { return b.State == StateConfirmed || !b.ArrivedOn.IsZero() }
+
+// Stays returns the bookings that are confirmed or were used, in the order of their nights. Unlike [Journey.Beds], it
+// includes a room that is suspended.
+func (j *Journey) Stays() []JourneyBed {
+	stays := slices.DeleteFunc(slices.Clone(j.plan.beds), func(b JourneyBed) bool { return !b.mayBeUsed() })
+	slices.SortStableFunc(stays, func(x, y JourneyBed) int { return cmp.Compare(x.Dates.From, y.Dates.From) })
+	return stays
+}
+
+// IsHost reports whether someone is the host of any of those.
+func (j *Journey) IsHost(person ID) bool {
+	return !person.IsZero() && slices.ContainsFunc(j.plan.beds, func(b JourneyBed) bool { return b.Host == person && b.mayBeUsed() })
+}
+
+// HasBedOutside reports whether tonight is arranged outside Settle, and they have not left that bed for a room.
+func (j *Journey) HasBedOutside() bool {
+	a := j.plan.arrival
+	return a != nil && slices.ContainsFunc(a.Arranged, func(x Arrangement) bool {
+		return x.Gap == GapBed && !a.standsForHome(x) && j.plan.nightsOutside(x).Overlaps(Range{j.Today, j.Today + 1})
+	})
+}
+
+func (p *planner) anotherLeadCanCall() bool {
+	sys := p.in.System
+	for id, person := range sys.Persons {
+		isLead := sys.IsLeadAt(Actor{Person: id, Org: person.Org, Roles: person.Roles}, p.Org, p.Today)
+		if isLead && sys.Reachable(id) && !p.IsHost(id) && !slices.Contains(p.in.KeptAway, id) {
+			return true
+		}
+	}
+	return false
+}
+
+// turnFor passes a call over their host, who cannot ask whether they feel safe.
+func (p *planner) turnFor(s *PlannedStep) ID {
+	for _, person := range []ID{p.TurnOf(s.Who), p.TurnOf("lead")} {
+		if !s.IsCheckIn() || !p.IsHost(person) {
+			return person
+		}
+	}
+	return ID{}
 }
 
 // takesCalls reports whether a closed record is still that of someone whom a lead could phone.
@@ -67,28 +119,58 @@ func (p *planner) isRecent(step string, due Date) bool {
 	return max(due, p.landing) >= cmp.Or(p.log.begun, p.Today)-lookBack || step == firstCall && !p.HostedUntil.IsZero()
 }
 
-// isForEarlierLanding reports whether the first call was recorded before the landing moved to a later day, or before a
-// landing that is now due. Neither shows that the guest has arrived.
-func (p *planner) isForEarlierLanding(t *signed[StepTicked]) bool {
-	isMade := t.fact.Step == firstCall && t.fact.State == StepDone
-	recorded := t.clock.Instant()
-	isEarly := recorded <= p.in.Arrival.LandsSince || recorded.Date() < p.landing && p.landing <= p.Today
-	return isMade && p.Followed && t.fact.On < p.landing && isEarly
+// isSinceLanding goes by when a tick was recorded if it is for the day of the landing, because a tick has no time.
+func (p *planner) isSinceLanding(t *signed[StepTicked]) bool {
+	return t.fact.On > p.landing || t.fact.On == p.landing && (p.isHistory || t.clock.Instant() >= LandsFrom(p.Lands))
 }
 
-// readWord finds the last of their own words. What a host or driver says of them does not count.
-func (p *planner) readWord() {
-	heard := p.Days[DayHeard]
-	for step := range p.ticks {
-		if isCheckIn(step) {
-			heard = max(heard, p.doneOn(step))
-		}
+// isForEarlierLanding reports whether the first call was made before the landing moved to a later time, or before a
+// landing that is now due. Neither shows that the guest has arrived.
+func (p *planner) isForEarlierLanding(t *signed[StepTicked]) bool {
+	if t.fact.Step != firstCall || t.fact.State != StepDone || !p.Followed || p.isSinceLanding(t) {
+		return false
 	}
+	recorded := t.clock.Instant()
+	return recorded <= p.in.Arrival.LandsSince || p.landing <= p.Today && (!p.isHistory || recorded.Date() < p.landing)
+}
+
+// calledOn returns the day of a call since the landing, or zero.
+func (p *planner) calledOn(step string) Date {
+	t := p.tick(step)
+	if isMade := t.fact.State == StepDone || step == DayHeard && t.fact.State == StepPlanned; isMade && p.isSinceLanding(&t) {
+		return t.fact.On
+	}
+	return 0
+}
+
+// wasReached reports whether a later call has taken the place of the first.
+func (p *planner) wasReached() bool {
+	return !max(p.calledOn("checkin_7"), p.calledOn("checkin_28"), p.buddyHeardInHistory()).IsZero()
+}
+
+// buddyHeardInHistory keeps an upgrade from reviving the calls that a buddy's contact used to end.
+func (p *planner) buddyHeardInHistory() (last Date) {
 	for _, h := range p.pairings {
-		if h.Kind == OfferBuddy && h.Heard > p.landing {
-			heard = max(heard, h.Heard)
+		if p.isHistory && h.Kind == OfferBuddy && h.Heard > p.landing {
+			last = max(last, h.Heard)
 		}
 	}
+	return last
+}
+
+// readWord finds the last of their own words. What a host, driver or buddy says of them does not count.
+func (p *planner) readWord() {
+	p.AnswersFrom = LandsFrom(p.Lands)
+	for step := range p.ticks {
+		if !isCheckIn(step) && step != DayHeard {
+			continue
+		}
+		p.Called = max(p.Called, p.calledOn(step))
+		if t := p.tick(step); t.fact.State == StepOpen && !p.isHistory {
+			p.AnswersFrom = max(p.AnswersFrom, t.clock.Instant()+1)
+		}
+	}
+	heard := max(p.Called, p.buddyHeardInHistory())
 	for _, m := range p.Messages {
 		wasSentBefore := !m.Sent.IsZero() && m.Sent < LandsFrom(p.Lands)
 		if m.Topic != MessageFlight && !wasSentBefore { // a new flight means that they are not here

@@ -28,6 +28,7 @@ type JourneyBed struct {
 	Outcode     string
 	RentChanged Instant
 	Host        ID
+	Home        ID // zero if the room has no address
 	News        BedNews
 }
 
@@ -70,6 +71,8 @@ type JourneyInput struct {
 	// Upgraded is when this computer began to phone every guest. Stays that had ended by then start nothing.
 	Upgraded   Date
 	MeeterLeft bool // see [Arrival.MeeterHasLeft]
+	// CallsWidened is when it began to phone guests with a bed outside Settle, and to count only a call since the landing.
+	CallsWidened Date
 }
 
 // JourneyOf works out one person's plan. No plan is stored, so due days follow the flight. Private steps are left out for a
@@ -151,6 +154,7 @@ type planner struct {
 	ticks    map[string][]signed[StepTicked]
 
 	ticksHidden bool // so the state of private steps is not known
+	isHistory   bool // their stay ended by [JourneyInput.CallsWidened], so whatever ended their first call still does
 }
 
 func openNothing(Ref) (map[Field]string, error) { return nil, nil }
@@ -528,7 +532,7 @@ func (p *planner) schedule(s *PlannedStep) {
 	if s.Due, s.About = p.due(s, 0); s.Due.IsZero() {
 		s.Waits = cmp.Or(anchorWaits[s.From], "due date depends on an earlier step")
 	}
-	s.Turn = p.TurnOf(s.Who)
+	s.Turn = p.turnFor(s)
 	if s.Answered() || s.Untracked || s.Due.IsZero() || p.isOver(s.Key) || s.Key == "buddy_named" && p.Answers.Buddy != WishYes {
 		return
 	}

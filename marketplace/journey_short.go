@@ -73,9 +73,3 @@ func (p *planner) tracks(s *JourneyStep) bool {
 	return p.tick(s.Key).fact.State != StepOpen || s.Key == "named_lead" && !p.knownDone(s) ||
 		s.Helper != "" && slices.Contains(p.Answers.Help(), s.Helper)
 }
-
-// wasReached reports whether a buddy's contact or a later catch-up shows that somebody has spoken to the newcomer here.
-func (p *planner) wasReached() bool {
-	return max(p.doneOn("checkin_7"), p.doneOn("checkin_28")) >= p.landing ||
-		slices.ContainsFunc(p.pairings, func(h JourneyPairing) bool { return h.Kind == OfferBuddy && h.Heard > p.landing })
-}

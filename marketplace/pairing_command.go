@@ -301,7 +301,7 @@ func (c TakeBackPairing) Decide(v View) ([]Draft, error) {
 	return []Draft{{Subject: o.ID, Fact: &PairingTakenBack{Pairing: p.ID, Reason: c.Reason}}}, nil
 }
 
-// FinishPairing ends a pairing: a one-off kind as done or not done, an ongoing one as ended.
+// FinishPairing ends a pairing: a one-off kind as done or not done, an ongoing one as ended. Not done also corrects done.
 type FinishPairing struct {
 	Pairing ID
 	To      PairingState
@@ -318,8 +318,9 @@ func (c FinishPairing) Decide(v View) ([]Draft, error) {
 	if c.On.IsZero() {
 		c.On = today
 	}
+	corrects := p.State == PairingDone && c.To == PairingNotDone
 	switch {
-	case p.State != PairingAccepted:
+	case p.State != PairingAccepted && !corrects:
 		return nil, Errorf(Refused, "You can only end a match that is in progress. The status of this one is “%s”.", p.StateAt(InstantOf(v.Now())).Label()).Instead(v, p.takingBack(ReasonOther))
 	case !slices.Contains(o.Facts.Kind.Endings(), c.To):
 		return nil, Errorf(Invalid, "That outcome does not apply to this type of help (%s). Choose %s.", o.Facts.Kind.Label(), labelsOf(o.Facts.Kind.Endings())).On("to")
@@ -327,6 +328,9 @@ func (c FinishPairing) Decide(v View) ([]Draft, error) {
 		return nil, Errorf(Invalid, "Enter the date the match ended. It must be today or in the past.").On("on")
 	}
 	finished := Draft{Subject: o.ID, Fact: &PairingFinished{Pairing: p.ID, To: c.To, On: c.On}}
+	if corrects {
+		return []Draft{{Fact: &PairingReopened{Offer: o.ID, Pairing: p.ID}}, finished}, nil
+	}
 	if p.Held && p.repeatsUndone(c.To) && o.Keeper == v.Actor().Device {
 		return []Draft{finished, finished}, nil // the first only frees the slot
 	}

@@ -18,6 +18,7 @@ type feedbackCmd struct {
 	Guest string       `placeholder:"ARRIVAL" help:"The ID of the guest who answered, if the room is shared. Default: the first guest."`
 
 	FollowedUp bool `help:"Record that you have spoken to a host who gave unhappy answers. For a guest, add --from guest."`
+	Misfiled   bool `help:"With --from guest, mark their latest answers as recorded by mistake. This does not close an incident or resume placements."`
 }
 
 var (
@@ -34,7 +35,10 @@ func (c *feedbackCmd) Run(e *env) error {
 	if c.FollowedUp && c.Safe+string(c.Going)+c.Again != "" {
 		return usageError{errors.New("record the answers first, then use --followed-up on its own")}
 	}
-	if !c.FollowedUp && (c.From == "" || c.Safe == "") {
+	if c.Misfiled && (c.From != "guest" || c.FollowedUp || c.Safe+string(c.Going)+c.Again != "") {
+		return usageError{errors.New("use --misfiled with --from guest, and without answers or --followed-up")}
+	}
+	if !c.FollowedUp && !c.Misfiled && (c.From == "" || c.Safe == "") {
 		return usageError{errors.New("to record answers, enter both --from and --safe")}
 	}
 	return c.showFeedbackAfter(e, func(s *sqlite.Store, id marketplace.ID) (_ marketplace.Command, err error) {
@@ -45,6 +49,8 @@ func (c *feedbackCmd) Run(e *env) error {
 			answers.Guest, err = e.arrival(s, c.Guest)
 		}
 		switch {
+		case c.Misfiled:
+			return safety.MisfileAnswers{Booking: id, Guest: answers.Guest}, err
 		case !c.FollowedUp:
 			return answers, err
 		case answers.From == marketplace.SideGuest, c.From == "" && c.Guest != "":

@@ -326,11 +326,15 @@ func tasksOut(tasks []marketplace.Task) []taskOut {
 
 // scriptWays puts a call last. A script may run the first way unread, and a call's commands record more than one thing.
 func scriptWays(x marketplace.Task) []marketplace.Way {
-	ways := x.Ways()
-	if _, isCall := catchup.In(&x); isCall {
-		return slices.Concat(ways[1:], ways[:1])
+	var calls, others []marketplace.Way
+	for _, way := range x.Ways() {
+		if _, isCall := catchup.RecordedBy(way); isCall {
+			calls = append(calls, way)
+		} else {
+			others = append(others, way)
+		}
 	}
-	return ways
+	return append(others, calls...)
 }
 
 // answerLines returns the commands for a task that the window deals with on the record's own page.

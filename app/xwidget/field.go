@@ -41,7 +41,7 @@ func NewField(label, hint string, control Input) *Field {
 	f.bar.Least = fyne.NewSize(look.ButtonEdge, 1)
 	body := Inset(0, 0, 0, 0, VBox(0, f.label, f.hint, f.err, Inset(6, 0, 0, 0, container.New(&fixedWidth{}, control))))
 	if g, ok := control.(*RadioGroup); ok && g.Inline {
-		body.Objects[0] = container.New(&headerLayout{least: choiceLeast, centred: true}, VBox(0, f.label, f.hint, f.err), g)
+		body.Objects[0] = container.New(&headerLayout{least: choiceLeast, centred: true, share: 0.55}, VBox(0, f.label, f.hint, f.err), g)
 	}
 	f.body = body.Layout.(*inset)
 	if label != "" {

@@ -125,16 +125,21 @@ type headerLayout struct {
 	least   float32 // width of the title
 	gap     float32 // above actions that go below
 	centred bool    // a short title is level with its actions
+	share   float32 // of the width that the actions take at least, so that rows line up
 }
 
 const headerWords float32 = 320
 
+func (l *headerLayout) actionsWidth(objs []fyne.CanvasObject, width float32) float32 {
+	return max(preferredWidth(objs[1]), ceil(width*l.share))
+}
+
 func (l *headerLayout) below(objs []fyne.CanvasObject, width float32) bool {
-	return width-preferredWidth(objs[1])-look.Space16 < min(l.least, preferredWidth(objs[0]))
+	return width-l.actionsWidth(objs, width)-look.Space16 < min(l.least, preferredWidth(objs[0]))
 }
 
 func (l *headerLayout) wordsWidth(objs []fyne.CanvasObject, width float32) float32 {
-	actions := preferredWidth(objs[1])
+	actions := l.actionsWidth(objs, width)
 	if actions == 0 || l.below(objs, width) {
 		return width
 	}
@@ -146,7 +151,7 @@ func (l *headerLayout) MinSize(objs []fyne.CanvasObject) fyne.Size {
 }
 
 func (l *headerLayout) heightFor(objs []fyne.CanvasObject, width float32) float32 {
-	words, actions := HeightFor(objs[0], l.wordsWidth(objs, width)), preferredWidth(objs[1])
+	words, actions := HeightFor(objs[0], l.wordsWidth(objs, width)), l.actionsWidth(objs, width)
 	switch {
 	case actions == 0:
 		return max(words, titleLine)
@@ -159,7 +164,7 @@ func (l *headerLayout) heightFor(objs []fyne.CanvasObject, width float32) float3
 func (l *headerLayout) Layout(objs []fyne.CanvasObject, size fyne.Size) {
 	l.width = size.Width
 	w := l.wordsWidth(objs, size.Width)
-	words, actions := HeightFor(objs[0], w), preferredWidth(objs[1])
+	words, actions := HeightFor(objs[0], w), l.actionsWidth(objs, size.Width)
 	setBounds(objs[0], 0, 0, w, words)
 	if l.below(objs, size.Width) {
 		setBounds(objs[1], 0, words+l.gap, size.Width, HeightFor(objs[1], size.Width))

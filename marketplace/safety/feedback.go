@@ -143,7 +143,7 @@ type GivenAnswers struct {
 	Answers
 	At         marketplace.Instant
 	RecordedBy string
-	Misfiled   bool // the incident that they opened was filed by mistake, so they do not count
+	Misfiled   bool // they, or the incident that they opened, were filed by mistake, so they do not count
 }
 
 // Words gives the answers in short sentences, after any correction.
@@ -174,6 +174,7 @@ type Feedback struct {
 
 	complaints map[marketplace.ID]marketplace.ID // by speaker, the event of their last unhappy answers
 	followedUp []marketplace.ID
+	sources    []answersSource // of each of Given
 }
 
 // FeedbackOn returns what has been said about a booking.
@@ -241,11 +242,12 @@ func (d *desk) feedback(r *marketplace.Room, b *marketplace.Booking) (f Feedback
 			case actFollowUp:
 				f.followedUp = append(f.followedUp, e.fields.id(fieldText))
 			case actAnswers:
-				said := answersIn(b.ID, e)
-				if said.needFollowingUp() {
+				said, misfiled := answersIn(b.ID, e), d.isMarkedMisfiled(t, e)
+				if said.needFollowingUp() && !misfiled {
 					f.complaints[said.speaker()] = e.id
 				}
-				f.Given = append(f.Given, GivenAnswers{said, e.clock.Instant(), d.personName(e.by), d.isMisfiled(said, e)})
+				f.Given = append(f.Given, GivenAnswers{said, e.clock.Instant(), d.personName(e.by), misfiled || d.isMisfiled(said, e)})
+				f.sources = append(f.sources, answersSource{e.id, t.org})
 			}
 		}
 	}

@@ -73,6 +73,7 @@ const (
 	actAnswers  = "answers"
 	actChoice   = "choice"
 	actFollowUp = "follow-up" // of unhappy answers
+	actMisfile  = "misfile"   // of a guest's answers
 )
 
 func (f fields) lines(field marketplace.Field) []string {

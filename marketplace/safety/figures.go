@@ -99,7 +99,7 @@ func (c *counter) countAnswers() {
 				continue
 			}
 			a := answersIn(t.id, e)
-			if e.fields[fieldAct] == actAnswers && a.From == marketplace.SideGuest && isStaff(c.authorOf(e.entries[0])) {
+			if e.fields[fieldAct] == actAnswers && a.From == marketplace.SideGuest && isStaff(c.authorOf(e.entries[0])) && !c.isMarkedMisfiled(t, e) {
 				c.unsafe[a.Guest] = c.unsafe[a.Guest] || a.Safe == marketplace.WishNo
 			}
 		}

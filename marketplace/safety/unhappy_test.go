@@ -62,3 +62,22 @@ func TestOnlyTheAnswersOfAMisfiledIncidentStopCounting(t *testing.T) {
 	s.do(s.lea, s.answers(m.SideGuest, m.WishNo))
 	expect.Len(t, read(s, s.lea, safety.GuestsSaid, s.room), 1)
 }
+
+func TestMisfiledAnswersStopCountingButLeaveTheIncident(t *testing.T) {
+	s := newScheme(t)
+	misfile := safety.MisfileAnswers{Booking: s.booking}
+	s.refused(s.lea, misfile, m.Refused)
+	s.do(s.lea, s.answers(m.SideGuest, m.WishYes))
+	s.do(s.cora, m.ChangeRoles{Person: s.hana.Person, Org: "RA2", Roles: m.RoleHost | m.RoleLead})
+	s.refused(s.hana, misfile, m.NotAllowed)
+	s.do(s.lea, misfile)
+	expect.Len(t, s.attention(s.lea).UnhappyGuests, 0)
+
+	s.do(s.lea, s.answers(m.SideGuest, m.WishNo))
+	s.do(s.lea, misfile)
+	expect.Len(t, read(s, s.cora, safety.GuestsSaid, s.room), 0)
+	expect.Equal(t, read(s, s.cora, safety.FiguresOf, safety.Period{Days: m.Range{From: m.MinDate, To: m.MaxDate}}).Guests, 0)
+	expect.Equal(t, all(s, s.cora, safety.Incidents)[0].Open, true)
+	expect.Len(t, all(s, s.cora, safety.DisplacedGuests), 1)
+	expect.Equal(t, s.decryptsNotes(s.hana), false)
+}

@@ -65,7 +65,7 @@ type asking struct {
 
 	cachedDelivery  *delivery.Standing
 	cachedTracker   *tracker
-	cachedCallsFrom *marketplace.Date
+	cachedCallsFrom *callDays
 
 	journeys  []marketplace.Statement // see journeySets
 	templates map[templateKey]marketplace.Template

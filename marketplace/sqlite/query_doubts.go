@@ -101,7 +101,7 @@ func (a *asking) readDenials(ctx context.Context, rows *taskrows.Rows) error {
 
 // readClosedGuests reads the people whom journeysUnderWay leaves out, although they may be in their room.
 func (a *asking) readClosedGuests(ctx context.Context, rows *taskrows.Rows) (err error) {
-	if rows.CallsFrom, err = a.callsFrom(ctx); err != nil {
+	if rows.CallsFrom, _, err = a.callsFrom(ctx); err != nil {
 		return err
 	}
 	var closed where
@@ -133,7 +133,7 @@ func (a *asking) hearAnswers(ctx context.Context, journeys []taskrows.Journey) e
 	answered = slices.DeleteFunc(answered, func(booking marketplace.ID) bool { return !unheard[booking] })
 	last, err := safety.LastAnswered(trialView{ctx, a}, answered)
 	for i, j := range journeys {
-		if at := last[j.Arrival]; j.Heard.IsZero() && at >= marketplace.LandsFrom(j.Lands) {
+		if at := last[j.Arrival]; j.Heard.IsZero() && at >= j.AnswersFrom {
 			heard := *j.Journey // the original may be kept for other queries
 			heard.Heard, journeys[i].Journey = at.Date(), &heard
 		}

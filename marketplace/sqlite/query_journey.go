@@ -44,7 +44,7 @@ func (a *asking) journey(ctx context.Context, id marketplace.ID, unseal bool) (j
 	if in.Template, err = a.template(ctx, in.Arrival.Facts.Org, in.Arrival.Facts.At.Date()); err != nil {
 		return j, err
 	}
-	if in.Upgraded, err = a.callsFrom(ctx); err != nil {
+	if in.Upgraded, in.CallsWidened, err = a.callsFrom(ctx); err != nil {
 		return j, err
 	}
 	if in.Misfits, err = a.misfitsOf(ctx, id); err != nil {
@@ -95,12 +95,12 @@ func (a *asking) journeyBeds(ctx context.Context, arrivals ...marketplace.ID) (m
 	var bed marketplace.JourneyBed
 	var room int64
 	err = eachPlannedBed(ctx, a, `SELECT j.key, `+plannedBedColumns+`, r.supply = ?2, b.rtr_on > 0, b.way_in_at, r.home IS NULL, r.room,
-			b.accepted_at, r.outcode, b.rent_at, ifnull(b.host, b.owner)
+			b.accepted_at, r.outcode, b.rent_at, ifnull(b.host, b.owner), r.home
 		FROM json_each(?1) j CROSS JOIN booking_person p ON p.arrival = unhex(j.value) `+plannedBedJoins+` ORDER BY b.id`,
 		[]any{list(arrivals), marketplace.SupplyHome}, func(i int, planned marketplace.PlannedBed) {
 			bed.PlannedBed, bed.Stopped = planned, stopped[room] && planned.LeftOn.IsZero()
 			all[arrivals[i]] = append(all[arrivals[i]], bed)
-		}, &bed.InHome, &bed.RightToRent, &bed.WayInAt, &bed.NoAddress, &room, &bed.Accepted, &bed.Outcode, &bed.RentChanged, &bed.Host)
+		}, &bed.InHome, &bed.RightToRent, &bed.WayInAt, &bed.NoAddress, &room, &bed.Accepted, &bed.Outcode, &bed.RentChanged, &bed.Host, &bed.Home)
 	for _, beds := range all {
 		for i := 0; i < len(beds) && err == nil; i++ {
 			if b := &beds[i]; b.Stopped && !b.ArrivedOn.IsZero() {

@@ -111,7 +111,7 @@ func (a *asking) travellers(ctx context.Context, scope journeyScope) ([]travelle
 	if err != nil {
 		return nil, err
 	}
-	callsFrom, err := a.callsFrom(ctx)
+	callsFrom, _, err := a.callsFrom(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -125,8 +125,9 @@ func (a *asking) travellers(ctx context.Context, scope journeyScope) ([]travelle
 				AND (p.state = {pairing: accepted} OR o.kind = {help: buddy} AND max(a.at, p.answered_at) > ?14))`
 		lostBuddy = `a.at >= ?14 AND EXISTS (SELECT 1 FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
 			WHERE p.arrival = a.id AND max(p.stopped_at, p.called_off) > 0 AND o.kind = {help: buddy})`
-		hosted = `a.at < ?10 AND EXISTS (SELECT 1 FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
-			WHERE p.arrival = a.id AND (b.state = {booking: confirmed} OR b.arrived_on > 0) AND iif(b.left_on > 0, b.left_on, b.ends) > ?16)`
+		hosted = `a.at < ?10 AND (a.arranged <> '' AND instr(char(10) || a.arranged, char(10) || {gap: bed} || ' ')
+			OR EXISTS (SELECT 1 FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
+			WHERE p.arrival = a.id AND (b.state = {booking: confirmed} OR b.arrived_on > 0) AND iif(b.left_on > 0, b.left_on, b.ends) > ?16))`
 		gap    = "SELECT 1 FROM gap WHERE arrival = a.arrival AND shown > ?8"
 		broken = "EXISTS (" + gap + " AND (cause <> {cause: none} OR kind NOT IN ({gap: bed, pickup})))"
 	)
@@ -191,7 +192,7 @@ func (a *asking) journeyInput(ctx context.Context, p traveller) (in marketplace.
 	}
 	in.Template, err = a.template(ctx, in.Arrival.Facts.Org, in.Arrival.Facts.At.Date())
 	if err == nil {
-		in.Upgraded, err = a.callsFrom(ctx)
+		in.Upgraded, in.CallsWidened, err = a.callsFrom(ctx)
 	}
 	if err == nil {
 		in.Misfits, err = a.misfitsOf(ctx, p.id)

@@ -18,8 +18,8 @@ type journeyBasis struct {
 	members int64 // the revision of the system
 	reader  marketplace.Actor
 	today   marketplace.Date
-	calls   marketplace.Date // see callsFrom
-	steps   string           // the statements that choose them
+	calls   callDays
+	steps   string // the statements that choose them
 
 	onlyStarted bool // see [marketplace.JourneyInput]
 }
@@ -64,11 +64,11 @@ func (a *asking) keptRefs(people []traveller) (refs []marketplace.Ref) {
 }
 
 func (a *asking) journeyBasis(ctx context.Context) (journeyBasis, error) {
-	calls, err := a.callsFrom(ctx)
+	began, widened, err := a.callsFrom(ctx)
 	if err != nil {
 		return journeyBasis{}, err
 	}
-	basis := journeyBasis{members: a.members, reader: a.me, today: a.today, calls: calls}
+	basis := journeyBasis{members: a.members, reader: a.me, today: a.today, calls: callDays{began, widened}}
 	sets, err := a.journeySets(ctx)
 	for _, s := range sets {
 		basis.steps += fmt.Sprintf("%v %q ", s.Ref, s.Text)

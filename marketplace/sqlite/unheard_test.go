@@ -289,3 +289,60 @@ func TestAnotherTrustsHostIsLeftToItsLeadUntilTheAnswerIsLate(t *testing.T) {
 	p.c.now = due.Time().Add(-time.Hour)
 	expect.Contains(t, shown(t, p.lead, calls), "[] Ask Maya Okafor to phone Nora Field")
 }
+
+func TestAHotelGuestGetsHerPackAndCalls(t *testing.T) {
+	p := newPlan(t)
+	p.do(p.lead, m.CancelBooking{Booking: p.booking})
+	p.do(p.lead, m.Arrange{Arrival: p.guest, Gap: m.GapBed})
+	p.onDay(-14)
+	expect.Contains(t, shown(t, p.lead, today.Query{}), "Send the arrival pack")
+	p.onDay(1)
+	expect.Contains(t, shown(t, p.lead, today.Query{Urgent: true}), "Ask whether they feel safe where they are")
+	p.onDay(30)
+	expect.Contains(t, shown(t, p.lead, today.Query{}), saysUnheard)
+	expect.NoError(t, sqlite.UpgradeNow(t.Context(), p.lead))
+	expect.Lacks(t, shown(t, p.lead, today.Query{}), saysUnheard)
+}
+
+func TestACallOnTheDayOnlyCountsAfterTheLanding(t *testing.T) {
+	p := newPlan(t)
+	p.onDay(0)
+	p.change(p.lead, func(seen *m.ArrivalSeen) { seen.Facts.At = m.LandingAt(p.c.now.Add(time.Hour)) })
+	for _, called := range []m.Date{0, p.dates.From} {
+		p.c.now = p.c.now.Add(40 * time.Minute)
+		p.do(p.lead, p.firstCall())
+		j := sure(p.lead.Journey(t.Context(), p.guest))
+		expect.Equal(t, j.Called, called)
+		expect.Equal(t, j.Step(catchup.First).Answered(), !called.IsZero())
+	}
+}
+
+func TestUndoingACallBringsBackItsQuestions(t *testing.T) {
+	p := newPlan(t)
+	p.onDay(1)
+	p.do(p.lead, safety.Answers{Booking: p.booking, From: m.SideGuest, Safe: m.WishYes})
+	p.do(p.lead, p.firstCall())
+	p.do(p.lead, m.TickStep{Arrival: p.guest, Step: catchup.First})
+	expect.Contains(t, shown(t, p.lead, today.Query{}), "Ask about their stay")
+	p.onDay(18)
+	expect.Contains(t, shown(t, p.lead, today.Query{}), saysUnheard)
+}
+
+func TestAPickupThatWasTickedAsDoneCanBeCorrected(t *testing.T) {
+	p := newPlan(t)
+	p.onDay(1)
+	pickup := p.lift().Pairing
+	p.do(p.lead, m.FinishPairing{Pairing: pickup, To: m.PairingDone})
+	p.do(p.lead, m.FinishPairing{Pairing: pickup, To: m.PairingNotDone})
+	expect.Contains(t, shown(t, p.lead, today.Query{}), probable.NotMet)
+}
+
+func TestAMondayGuestsPackIsUrgentOnFriday(t *testing.T) {
+	p := newPlan(t)
+	monday := m.Date(8 - p.dates.From.Time().Weekday())
+	p.landsOn(monday)
+	p.onDay(monday - 4)
+	expect.Lacks(t, shown(t, p.lead, today.Query{Urgent: true}), "Send the arrival pack")
+	p.onDay(monday - 3)
+	expect.Contains(t, shown(t, p.lead, today.Query{Urgent: true}), "Send the arrival pack")
+}

@@ -60,14 +60,20 @@ func (a *asking) upgradedFor(ctx context.Context, setting string) (marketplace.I
 	return note.at(), nil
 }
 
-// callsFrom is [marketplace.JourneyInput.Upgraded].
-func (a *asking) callsFrom(ctx context.Context) (marketplace.Date, error) {
+// callDays is [marketplace.JourneyInput.Upgraded] and [marketplace.JourneyInput.CallsWidened].
+type callDays struct{ began, widened marketplace.Date }
+
+func (a *asking) callsFrom(ctx context.Context) (began, widened marketplace.Date, _ error) {
 	if a.cachedCallsFrom == nil {
-		at, err := a.upgradedFor(ctx, settingCallsFrom)
+		calls, err := a.upgradedFor(ctx, settingCallsFrom)
 		if err != nil {
-			return 0, err
+			return 0, 0, err
 		}
-		a.cachedCallsFrom = new(at.Date())
+		promises, err := a.upgradedFor(ctx, settingPromisesFrom)
+		if err != nil {
+			return 0, 0, err
+		}
+		a.cachedCallsFrom = &callDays{calls.Date(), promises.Date()}
 	}
-	return *a.cachedCallsFrom, nil
+	return a.cachedCallsFrom.began, a.cachedCallsFrom.widened, nil
 }

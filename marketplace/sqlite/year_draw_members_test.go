@@ -208,6 +208,13 @@ var safetyDraws = []commandDraw{
 		}
 		return safety.Answers{Booking: b.ID, From: m.SideGuest, Guest: b.Guests()[0], Safe: anyOf(s.week, m.WishYes, m.WishNo)}
 	}),
+	draw(func(s *scene) safety.MisfileAnswers {
+		b := s.stayWithHost()
+		if !s.impossible {
+			s.attempt(s.coordinator, safety.Answers{Booking: b.ID, From: m.SideGuest, Guest: b.Guests()[0], Safe: m.WishYes})
+		}
+		return safety.MisfileAnswers{Booking: b.ID}
+	}),
 	draw(func(s *scene) safety.FollowUpGuest { return safety.FollowUpGuest{Booking: s.stayWithHost().ID} }),
 	draw(func(s *scene) safety.FollowUpHost { return safety.FollowUpHost{Booking: s.stayWithHost().ID} }),
 	draw(func(s *scene) safety.RecordChoice {

@@ -67,7 +67,7 @@ func (r *reader) stepsDue(j *marketplace.Journey) []*marketplace.PlannedStep {
 	if call := r.awaitedCall(j); call != nil && !slices.Contains(steps, call) && r.backsUp(j, call) {
 		steps = append(steps, call)
 	}
-	return steps
+	return slices.DeleteFunc(steps, func(s *marketplace.PlannedStep) bool { return j.LeftToOthers && s.IsCheckIn() })
 }
 
 // addMissingAirport waits until the person's other gaps are closed, so that they have one task at a time.
@@ -98,7 +98,7 @@ func (r *reader) addStayUpdate(j *marketplace.Journey, due []*marketplace.Planne
 	if !slices.Contains(due, pack) {
 		return due
 	}
-	r.add(task{kind: taskSendUpdate, about: j.Arrival, arrival: j.Arrival, urgent: r.mayBeTravelling(j)}, func() text {
+	r.add(task{kind: taskSendUpdate, about: j.Arrival, arrival: j.Arrival, urgent: r.fliesSoon(j)}, func() text {
 		return text{
 			title: "Tell " + r.ArrivalName(j.Arrival) + " about a change to their stay", detail: pack.Note(j.Today) + ".",
 			ways: []marketplace.Way{j.WayTo(pack.Key), marketplace.SeeJourney(j.Arrival)},
@@ -161,6 +161,15 @@ func (r *reader) findSilence(j *marketplace.Journey, call *catchup.Call) {
 
 func (r *reader) mayBeTravelling(j *marketplace.Journey) bool {
 	return r.today <= j.Lands.Date() && j.Lands.Date() <= r.today+2
+}
+
+// fliesSoon is true from the last working day before a flight, which may leave on the day before it lands.
+func (r *reader) fliesSoon(j *marketplace.Journey) bool {
+	lastChance := j.Lands.Date() - 2
+	for !lastChance.IsWorkingDay() {
+		lastChance--
+	}
+	return lastChance <= r.today && r.today <= j.Lands.Date()
 }
 
 // countJourneys says how many people lack something and, for a coordinator, how many steps are very late in each trust.

@@ -85,7 +85,7 @@ func (r *reader) stepToName(j *marketplace.Journey, steps []*marketplace.Planned
 }
 
 func (r *reader) isLastMinute(j *marketplace.Journey, s *marketplace.PlannedStep) bool {
-	return s.Key == marketplace.StepPack && (s.Changed != "" || !j.HostedUntil.IsZero()) && r.mayBeTravelling(j)
+	return s.Key == marketplace.StepPack && (s.Changed != "" || !j.HostedUntil.IsZero()) && r.fliesSoon(j)
 }
 
 var callTitles = map[string]string{
@@ -106,7 +106,7 @@ func (r *reader) stepText(j *marketplace.Journey, s *marketplace.PlannedStep, mo
 	if s.Key == catchup.First {
 		t.detail = sentences(t.detail, r.whyMissing(j))
 	}
-	if r.isLastMinute(j, s) {
+	if r.isLastMinute(j, s) && r.mayBeTravelling(j) {
 		t.detail += " Phone them too, because they may be travelling."
 	}
 	if more > 0 {
@@ -134,22 +134,20 @@ func (r *reader) offerCall(t *task, w *text) {
 		return
 	}
 	_ = t.call.Complete(r.View()) // one unreadable booking must not hide every task, and the form reports the error
-	way, topics := t.call.Way()
-	w.ways = slices.Insert(w.ways, 0, way)
+	ways, topics := t.call.Ways(r.BookingRow)
+	w.ways = append(ways, w.ways...)
 	if t.step == nil {
 		w.also = "Their catch-up is also due."
 	} else if len(topics) > 0 {
 		w.also = "Ask about " + plural.And(topics) + "."
 	}
+	w.also = sentences(w.also, t.call.Advice())
 }
-
-// firstCallDays is how long a first call stays among today's tasks. It covers a lead who works 2 days a week.
-const firstCallDays = 3
 
 // urgencyOfCall puts a call above other steps, because it is how a lead learns that someone is missing.
 func (r *reader) urgencyOfCall(t *task) urgency {
 	j := t.call.Journey
-	justLanded := t.call.Step == catchup.First && r.today <= t.step.Due+firstCallDays
+	justLanded := t.call.Step == catchup.First && !r.isOld(t.step.Due)
 	mayBeMissing := t.step == r.awaitedCall(j) && r.hasBadNews(j, t.step)
 	if justLanded || mayBeMissing || j.Tries.Count >= worryingTries {
 		return dueToday

@@ -148,16 +148,18 @@ func compareTasks(x, y task) int {
 	return cmp.Or(bytes.Compare(x.about[:], y.about[:]), x.found-y.found)
 }
 
-// urgentTasks returns the tasks for today with each person once. Only safety, beds and tonight's problems come before
-// the people who land today.
+// urgentTasks returns the tasks for today with each person once, except that a pack or call hides no other problem. Only
+// safety, beds and tonight's problems come before the people who land today.
 func (r *reader) urgentTasks() (all []task) {
 	listed, hasGap := map[marketplace.ID]bool{}, map[marketplace.ID]bool{}
+	hasProblem := map[marketplace.ID]bool{}
 	var ready, later []task
 	for _, t := range r.tasks {
-		if !t.urgent || listed[t.arrival] && !t.apart {
+		if !t.urgent || listed[t.arrival] && !t.apart && (hasProblem[t.arrival] || t.step != nil) {
 			continue
 		}
 		listed[t.arrival] = !t.arrival.IsZero()
+		hasProblem[t.arrival] = hasProblem[t.arrival] || t.step == nil
 		if t.landing || t.rank <= int(tonight) {
 			all = append(all, t)
 		} else {

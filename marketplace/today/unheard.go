@@ -39,7 +39,7 @@ func (r *reader) isLongUnheard(j *marketplace.Journey, s *marketplace.PlannedSte
 // backsUp reports whether the reader also gets a first call that is someone else's turn. That person may be away.
 func (r *reader) backsUp(j *marketplace.Journey, call *marketplace.PlannedStep) bool {
 	lead := j.TurnOf("lead")
-	isTheirLead := lead == r.me.Person || lead.IsZero() && r.responsibleFor(j.Org)
+	isTheirLead := lead == r.me.Person || (lead.IsZero() || j.IsHost(lead)) && r.responsibleFor(j.Org)
 	return isTheirLead && call.Due < r.today || r.responsibleFor(j.Org) && r.isOld(call.Due)
 }
 

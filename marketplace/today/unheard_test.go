@@ -43,7 +43,7 @@ func TestAGuestStaysOnHomeUntilSomeoneHearsFromThem(t *testing.T) {
 	})
 }
 
-func TestOnlyBadNewsMakesALateCallUrgent(t *testing.T) {
+func TestAfter14DaysOnlyBadNewsMakesACallUrgent(t *testing.T) {
 	tried := func(daysAgo m.Date, until m.Date) func(*home) {
 		return func(h *home) {
 			j := h.awaitCall(h.ada, daysAgo)
@@ -51,8 +51,9 @@ func TestOnlyBadNewsMakesALateCallUrgent(t *testing.T) {
 		}
 	}
 	checkHome(t, func(h *home) { h.query.Urgent = true }, homeCases{
+		{"silence for 14 days", func(h *home) { h.awaitCall(h.ada, 14) }, "Check that Ada"},
 		{"only silence", func(h *home) { h.awaitCall(h.ada, 15) }, nothing},
-		{"a recent unanswered call", tried(14, friday), nothing},
+		{"a recent unanswered call", tried(14, friday), "Check that Ada"},
 		{"an old one", tried(15, friday), "Nobody has heard from Ada"},
 		{"long after the stay", tried(40, friday-15), nothing},
 	})
@@ -78,17 +79,17 @@ func TestUnheardGuestsShareOneLine(t *testing.T) {
 			h.awaitCall(h.ada, 20)
 		}, "2 guests (including 1 named above): 2, opens Nobody has heard from Ada"},
 		{"all are named above", func(h *home) { urgent(h.awaitCall(h.ada, 20)) }, nothing},
-		{"recent calls are named", func(h *home) { h.awaitCall(h.ada, 9); h.awaitCall(otherID, 10) }, "Ada … Bea … never Nobody has heard"},
+		{"recent calls are named above", func(h *home) { h.awaitCall(h.ada, 9); h.awaitCall(otherID, 10) }, nothing},
 	})
 }
 
 func TestAGuestWhoHadNotMovedInMayBeMissing(t *testing.T) {
-	for said, isUrgent := range map[m.Date]bool{friday - 7: false, friday - 6: true} { // they landed 6 days ago
+	for said, isUrgent := range map[m.Date]bool{friday - 17: false, friday - 16: true} { // they landed 16 days ago
 		h := newHome(t)
-		bed := m.JourneyBed{PlannedBed: m.PlannedBed{Booking: someID, State: m.StateConfirmed, Dates: m.Range{From: friday - 6, To: friday + 10}}}
+		bed := m.JourneyBed{PlannedBed: m.PlannedBed{Booking: someID, State: m.StateConfirmed, Dates: m.Range{From: friday - 16, To: friday + 10}}}
 		j, err := m.JourneyOf(m.JourneyInput{System: h.w.System(), Now: morning, Arrival: h.w.Arrival(h.ada), Beds: []m.JourneyBed{bed}})
 		expect.NoError(t, err)
-		awaited := h.awaitCall(h.ada, 5)
+		awaited := h.awaitCall(h.ada, 15)
 		j.Lands, j.Steps, j.Begun, j.Leads = awaited.Lands, awaited.Steps, true, true
 		h.Journeys = []taskrows.Journey{{Journey: &j, InCare: true}}
 		h.NotMovedIn, h.query.Urgent = map[m.NotMovedIn]m.Date{{Org: "RXX", Booking: someID}: said}, true

@@ -4,6 +4,7 @@ package callform
 import (
 	"cmp"
 	"context"
+	"slices"
 	"strings"
 
 	"fyne.io/fyne/v2"
@@ -11,7 +12,6 @@ import (
 	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/catchup"
 	"settle.example/settle/internal/feature/diary"
@@ -37,6 +37,9 @@ type form struct {
 	choices []*xwidget.RadioGroup
 	answers []*answer // in the order in which they are saved
 	dismiss func()
+
+	whose *question[*catchup.Call] // nil unless they could be in more than one place
+	home  *form                    // the part that is about the place where they are
 
 	unsafe      bool // they have said so, and the user has yet to be told what to do
 	stillComing bool // they have not moved in, and the booking needs new dates
@@ -70,14 +73,11 @@ var titles = map[string]string{catchup.First: "First call", catchup.FourWeeks: "
 
 func (f *form) show() {
 	f.rows = append(f.rows, f.heading())
-	f.askMovingIn()
+	f.askHome()
 	f.askPickup()
-	f.askFeelings()
-	f.askRightToRent()
 	f.askBuddy()
 	f.askSteps()
 	f.askNextHome()
-	f.askLeaving()
 	f.askNote()
 	f.dismiss = ui.ActForm{
 		Title: cmp.Or(titles[f.call.Step], "Call") + " with " + f.guest.Name, Verb: "Save", Cancel: "Cancel", Run: f.save,
@@ -89,15 +89,11 @@ func (f *form) show() {
 func (f *form) heading() fyne.CanvasObject {
 	j := f.call.Journey
 	advice := "Speak to them in private. You can leave any question for later."
+	if len(f.call.Homes) > 0 {
+		advice = "Speak to them where their host cannot hear."
+	}
 	buttons := []fyne.CanvasObject{
 		ui.CompactButton(xwidget.Quiet, "Clear answers", f.clear), ui.CompactButton(xwidget.Secondary, "No answer", f.noAnswer),
-	}
-	switch {
-	case f.call.OwnGuest:
-		advice = "You are their host, so another lead needs to ask them how the stay is going."
-	case !j.Leads:
-		advice = "Speak to them in private. If you are worried about their stay, report a problem."
-		buttons = append(buttons, safetyforms.ReportButton(f.desk, f.src, safety.Report{Person: j.Arrival}, false))
 	}
 	words := xwidget.VBox(0,
 		xwidget.NewText(xwidget.Strong, cmp.Or(f.guest.Phone, f.guest.Email, "No phone number is recorded")),
@@ -108,7 +104,7 @@ func (f *form) heading() fyne.CanvasObject {
 
 // clear undoes a slip of the mouse, because a radio button cannot be unselected.
 func (f *form) clear() {
-	for _, choice := range f.choices {
+	for _, choice := range slices.Concat(f.home.choices, f.choices) {
 		if choice.Disabled() {
 			continue
 		}

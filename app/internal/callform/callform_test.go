@@ -177,43 +177,85 @@ func TestAGuestWhoHasNotMovedInKeepsTheirCall(t *testing.T) {
 	expect.Contains(t, rent[0].Doubt, "They had not moved in by "+(s.nights.From+2).Long())
 }
 
-func TestAGuestWhoHasYetToMoveIsAskedAboutTheHomeThatSheIsIn(t *testing.T) {
-	s := newStay(t, 2)
-	s.Do(s.lead, m.MarkArrived{Booking: s.booking, On: s.nights.From})
+// agreeMove confirms a room with Hilda from Ada's third night, and leaves Beth's booking open.
+func (s *stay) agreeMove() {
 	hilda := s.Invite(s.lead, m.InvitePerson{Name: "Hilda Brook", Org: "RA2", Roles: m.RoleHost})
 	s.book(hilda, m.RequestBooking{Dates: m.Range{From: s.nights.From + 2, To: s.nights.To}, Instead: s.booking, ShortNotice: true})
-
-	form := s.open(s.lead, catchup.First)
-	uitest.Wants(t, form, "Do they feel safe staying with Beth Carver?")
-	uitest.Lacks(t, form, "Hilda")
-	s.answer("feel safe", "No")
-	s.save()
-	expect.Contains(t, s.home(), "Safety incident about Beth Carver")
 }
 
-func TestTheOldHomeIsAskedAboutUntilSheHasSleptInTheNext(t *testing.T) {
-	for day, isStopped := range map[int]bool{28: false, 30: true} {
-		s := newStay(t, 20)
+func TestNotSafeIsSavedAgainstTheHomeThatWasSelected(t *testing.T) {
+	for host, other := range map[string]string{"Beth Carver": "Hilda Brook", "Hilda Brook": "Beth Carver"} {
+		s := newStay(t, 2)
 		s.Do(s.lead, m.MarkArrived{Booking: s.booking, On: s.nights.From})
-		hilda := s.Invite(s.lead, m.InvitePerson{Name: "Hilda Brook", Org: "RA2", Roles: m.RoleHost})
-		s.book(hilda, m.RequestBooking{Dates: m.Range{From: s.nights.To, To: s.nights.To + 14}})
-		if isStopped { // so that nobody is asked to assume that she has left
-			s.Do(s.lead, safety.StopPlacements{Subject: s.host.Person})
-		}
-		s.Now = s.Now.AddDate(0, 0, day-20)
-		uitest.Wants(t, s.open(s.lead, catchup.FourWeeks), "feel safe staying with Beth Carver?")
+		s.agreeMove()
+		form := s.open(s.lead, catchup.First)
+		uitest.Lacks(t, form, "feel safe")
+		expect.Equal(t, s.save(), false, "no home is selected")
+
+		s.answer("Whose home", other, "feel safe", "No", "Whose home", host, "feel safe", "No")
+		uitest.Wants(t, form, "Do they feel safe staying with "+host+"?")
+		expect.Equal(t, s.save(), true)
+		expect.Contains(t, s.home(), "Safety incident about "+host)
+		expect.Lacks(t, s.home(), "Safety incident about "+other)
 	}
 }
 
-func TestAGuestIsAskedAboutAStoppedHostEvenIfNobodyRecordedHerArrival(t *testing.T) {
+func TestSomewhereElseRecordsNothingAboutAHost(t *testing.T) {
 	s := newStay(t, 2)
-	hilda := s.Invite(s.lead, m.InvitePerson{Name: "Hilda Brook", Org: "RA2", Roles: m.RoleHost})
-	s.Do(s.lead, safety.StopPlacements{Subject: s.host.Person})
-	s.book(hilda, m.RequestBooking{Dates: m.Range{From: s.nights.From + 2, To: s.nights.To}, ShortNotice: true})
-
+	s.Do(s.lead, m.Arrange{Arrival: s.ada, Gap: m.GapBed, Nights: m.Range{From: s.nights.From, To: s.nights.From + 3}})
 	form := s.open(s.lead, catchup.First)
+	s.answer("Whose home", "Beth Carver", "move in", "Yes", "feel safe", "No", "Whose home", "Somewhere else")
+	uitest.Wants(t, form, "Ask whether they feel safe where they are", "Report a problem")
+	expect.Equal(t, s.save(), true)
+	expect.Equal(t, s.booked().State, m.StateConfirmed)
+	expect.Lacks(t, s.home(), "Safety incident")
+	expect.Lacks(t, s.home(), "arrived safely")
+
+	s.Do(s.lead, m.CancelBooking{Booking: s.booking})
+	form = s.open(s.lead, catchup.FourWeeks)
+	uitest.Wants(t, form, "Ask whether they feel safe where they are", "Report a problem")
+	uitest.Lacks(t, form, "Whose home")
+}
+
+func TestTwoBookingsInOneHomeNeedNoQuestion(t *testing.T) {
+	s := newStay(t, 2)
+	later := m.Range{From: s.nights.To, To: s.nights.To + 14}
+	next := s.Do(s.lead, m.RequestBooking{Room: s.booked().Room, Arrivals: []m.ID{s.ada}, Dates: later}).Began[0]
+	s.Do(s.host, m.AcceptBooking{Booking: next})
+	s.Do(s.lead, m.ConfirmBooking{Booking: next})
+	uitest.Lacks(t, s.open(s.lead, catchup.First), "Whose home")
+	s.answer("move in", "Yes")
+	s.save()
+	expect.Equal(t, s.booked().State, m.StateArrived)
+}
+
+func TestAStoppedHostIsOneOfTheHomes(t *testing.T) {
+	s := newStay(t, 2)
+	s.Do(s.lead, safety.StopPlacements{Subject: s.host.Person})
+	s.agreeMove()
+	form := s.open(s.lead, catchup.First)
+	s.answer("Whose home", "Beth Carver")
 	uitest.Wants(t, form, "Do they feel safe staying with Beth Carver?")
-	uitest.Lacks(t, form, "Hilda")
+}
+
+func TestAHostNeitherSeesOtherHomesNorEndsTheCall(t *testing.T) {
+	s := newStay(t, 2)
+	s.Do(s.lead, m.NameTeam{Arrival: s.ada, Role: m.TeamLead, Person: s.host.Person})
+	s.Do(s.lead, m.MarkArrived{Booking: s.booking, On: s.nights.From})
+	s.agreeMove()
+	agenda, err := s.host.Agenda(t.Context(), today.Query{Every: true, Limit: 50})
+	expect.NoError(t, err)
+	for _, task := range agenda.Tasks {
+		expect.Lacks(t, task.Title, "arrived safely")
+	}
+	form := s.open(s.host, catchup.First)
+	uitest.Wants(t, form, "someone else should phone")
+	uitest.Lacks(t, form, "Whose home", "Hilda")
+	expect.Equal(t, s.save(), true)
+	journey, err := s.host.Journey(t.Context(), s.ada)
+	expect.NoError(t, err)
+	expect.Equal(t, journey.Called, 0)
+	expect.Contains(t, s.home(), "arrived safely")
 }
 
 func TestOneLateCallRecordsAWholeStay(t *testing.T) {
@@ -236,12 +278,12 @@ func TestEachCallerOnlyGetsTheirOwnQuestions(t *testing.T) {
 	s := newStay(t, 28)
 	form := s.open(s.host, catchup.FourWeeks)
 	uitest.Wants(t, form, "You are their host", "move in")
-	uitest.Lacks(t, form, "feel safe")
+	uitest.Lacks(t, form, "feel safe staying")
 
 	s.Do(s.lead, m.NameTeam{Arrival: s.ada, Role: m.TeamPastoral, Person: s.volunteer.Person})
 	expect.Contains(t, s.home(), "has no home recorded")
 	form = s.open(s.volunteer, catchup.FourWeeks)
-	uitest.Lacks(t, form, "feel safe", "Beth", "right to rent", "induction")
+	uitest.Lacks(t, form, "feel safe staying", "Beth", "right to rent", "induction")
 	s.answer("guardian", "Yes", "next home", "Looking")
 	expect.Equal(t, s.save(), true)
 }

@@ -130,12 +130,7 @@ func (f *form) dayOf(q *question[outcome], label string, planned marketplace.Dat
 func dayAndMonth(d marketplace.Date) string { return d.Time().Format("2 January") }
 
 func (f *form) booking() marketplace.BookingRow {
-	for _, b := range f.guest.Bookings {
-		if b.Booking == f.call.Stay.Booking {
-			return b
-		}
-	}
-	return marketplace.BookingRow{}
+	return catchup.BookingsOf(&f.guest)(f.call.Stay.Booking)
 }
 
 func (f *form) volunteer(p marketplace.JourneyPairing) string {

@@ -41,10 +41,15 @@ func (a *answer) markSaved() {
 func (f *form) anyFailed() bool { return slices.ContainsFunc(f.answers, (*answer).failed) }
 
 func (f *form) save(done func(marketplace.Receipt), failed func(error)) {
+	if f.whose != nil && !f.whose.answered() { // or the call would end without the question about safety
+		f.whose.SetError("Select whose home they are in")
+		failed(nil)
+		return
+	}
 	closed := func(r marketplace.Receipt) {
 		done(r)
-		if f.stillComing {
-			f.desk.Go(ui.ToID(ui.PageBooking, f.call.Stay.Booking))
+		if f.home.stillComing {
+			f.desk.Go(ui.ToID(ui.PageBooking, f.home.call.Stay.Booking))
 			f.desk.Toast("Change the dates of this booking. The call will stay on your Home page.", nil)
 		}
 		f.explainIfUnsafe()
@@ -53,12 +58,15 @@ func (f *form) save(done func(marketplace.Receipt), failed func(error)) {
 		failed(err)
 		f.explainIfUnsafe()
 	}
-	f.saveEach(f.answers, func() {
+	f.saveEach(slices.Concat(f.home.answers, f.answers), func() {
 		switch {
-		case f.anyFailed():
+		case f.home.anyFailed(), f.anyFailed():
 			refused(nil)
-		case f.stillComing:
+		case f.home.stillComing:
 			closed(marketplace.Receipt{})
+		case f.call.OwnGuest && f.call.Journey.LeftToOthers:
+			closed(marketplace.Receipt{})
+			f.desk.Toast("Your answers have been saved. Someone else still needs to phone them.", nil)
 		default:
 			// A batch has no Undo, which would leave the answers behind.
 			made := marketplace.Batch{Commands: []marketplace.Command{f.call.Journey.Tick(f.call.Step, marketplace.StepDone, 0)}}
@@ -84,6 +92,9 @@ func (f *form) saveEach(answers []*answer, finished func()) {
 	}
 	f.desk.Try(command, "", func(marketplace.Receipt) {
 		a.markSaved()
+		if f.whose != nil && slices.Contains(f.home.answers, a) {
+			f.whose.group.Disable()
+		}
 		if said, ok := command.(safety.Answers); ok {
 			f.unsafe = said.Safe == marketplace.WishNo
 		}
@@ -97,6 +108,6 @@ func (f *form) saveEach(answers []*answer, finished func()) {
 func (f *form) explainIfUnsafe() {
 	if f.unsafe {
 		f.unsafe = false
-		safetyforms.ExplainUnsafe(f.desk, f.src, f.call.BlankAnswers())
+		safetyforms.ExplainUnsafe(f.desk, f.src, f.home.call.BlankAnswers())
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/catchup"
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
@@ -75,13 +76,25 @@ func (s *screen) stayQuestions() fyne.CanvasObject {
 		"whether they would do it again. The host never sees the answers.")
 	for _, a := range slices.Backward(s.stay.feedback.Given) {
 		if a.From == marketplace.SideGuest && a.Guest == s.detail.Arrival && !a.Misfiled {
-			words = safetyforms.AnswersRow("Last answers", a)
+			words = safetyforms.CorrectableAnswers(s.desk, "Last answers", a)
 			break
 		}
 	}
-	answers := safety.Answers{Booking: s.stay.latest, From: marketplace.SideGuest, Guest: s.detail.Arrival}
-	ask := ui.CompactButton(xwidget.Secondary, "Record guest’s answers", func() { safetyforms.Ask(s.desk, src, answers, nil) })
-	return xwidget.Static(parts.Card(parts.Head("3 questions about their stay", "", ask), words))
+	button := func(label string, booking marketplace.ID) fyne.CanvasObject {
+		answers := safety.Answers{Booking: booking, From: marketplace.SideGuest, Guest: s.detail.Arrival}
+		return ui.CompactButton(xwidget.Secondary, label, func() { safetyforms.Ask(s.desk, src, answers, nil) })
+	}
+	var buttons []fyne.CanvasObject
+	call := catchup.Of(&s.journey, marketplace.DayHeard, s.desk.Me().Person)
+	for i, name := range call.HomeNames(catchup.BookingsOf(&s.detail)) {
+		if booking := call.Homes[i].Stay.Booking; !booking.IsZero() {
+			buttons = append(buttons, button("Record answers about "+name, booking))
+		}
+	}
+	if len(buttons) < 2 {
+		buttons = []fyne.CanvasObject{button("Record guest’s answers", s.stay.latest)}
+	}
+	return xwidget.Static(parts.Card(parts.Head("3 questions about their stay", "", buttons...), words))
 }
 
 func (s *screen) stoppedBeds(d marketplace.ArrivalDetail) (banners []fyne.CanvasObject) {

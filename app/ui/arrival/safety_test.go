@@ -36,4 +36,10 @@ func TestACheckInAsksTheGuestAndAStoppedBedIsFlagged(t *testing.T) {
 	expect.Equal(t, desk.Done, []m.Command{safety.Answers{Booking: d.d.Booking, From: m.SideGuest, Guest: d.d.Arrival, Safe: m.WishNo}})
 	screen.(ui.Reloader).Reload(m.Change{})
 	uitest.Wants(t, desk.Page(), "needs another room", "“Box room” is not available", "Did not feel safe.")
+
+	desk.SayYes = true
+	uitest.Press(t, desk, "Mark as a mistake")
+	screen.(ui.Reloader).Reload(m.Change{})
+	uitest.Lacks(t, desk.Page(), "Did not feel safe.")
+	uitest.Wants(t, desk.Page(), "needs another room")
 }

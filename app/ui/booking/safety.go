@@ -104,7 +104,7 @@ func (s *screen) answers(incidents []safety.Incident, buttons []fyne.CanvasObjec
 		rows.Add(safetyforms.IncidentRow(s.desk, x))
 	}
 	for _, a := range slices.Backward(s.b.feedback.Given) {
-		rows.Add(safetyforms.AnswersRow(s.answeredBy(a), a))
+		rows.Add(safetyforms.CorrectableAnswers(s.desk, s.answeredBy(a), a))
 	}
 	rows.Add(xwidget.Flow(look.Space8, buttons...))
 	return rows

@@ -1,6 +1,7 @@
 package safetyforms
 
 import (
+	"cmp"
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
@@ -28,7 +29,7 @@ func Ask(desk ui.Desk, src safety.Source, c safety.Answers, guests []xwidget.Opt
 
 func answersForm(c *safety.Answers, b briefings, guests []xwidget.Option) ui.ActForm {
 	f := ui.ActForm{Title: "Record the guest’s answers", Verb: "Save answers", Cancel: "Cancel"}
-	intro, feelSafe := "Ask the guest in private. The host never sees the answers.", "Do you feel safe there?"
+	intro, feelSafe := "Ask the guest in private about "+cmp.Or(b.host.About, "their stay")+". The host never sees the answers.", "Do you feel safe there?"
 	unsafe := "“No” opens a safety incident and stops placements with the host."
 	if c.From == marketplace.SideHost {
 		f.Title, intro = "Record the host’s answers", "Ask the host in private. The guest never sees the answers."

@@ -6,6 +6,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -107,4 +108,20 @@ func AnswersRow(who string, a safety.GivenAnswers) fyne.CanvasObject {
 		words.Style, words.Color = xwidget.Strong, look.Danger.Figure()
 	}
 	return xwidget.VBox(2, xwidget.NewText(xwidget.Caption, who+", "+a.At.Date().Long()), words)
+}
+
+// CorrectableAnswers is [AnswersRow] for a lead, who can mark a guest's answers as a mistake.
+func CorrectableAnswers(desk ui.Desk, who string, a safety.GivenAnswers) fyne.CanvasObject {
+	if a.From != marketplace.SideGuest || a.Misfiled {
+		return AnswersRow(who, a)
+	}
+	question := ui.Question{
+		Title: "Were these answers recorded by mistake?", Verb: "Mark as a mistake", Keep: "Go back", Destructive: true,
+		Body: "The answers will no longer count. This does not close an incident or resume placements. " +
+			"If the call was also a mistake, undo it in the guest’s steps.",
+	}
+	misfile := func() {
+		desk.Act(safety.MisfileAnswers{Booking: a.Booking, Guest: a.Guest, At: a.At}, "The answers have been marked as a mistake.", nil)
+	}
+	return parts.Line(AnswersRow(who, a), ui.CompactButton(xwidget.Quiet, question.Verb, func() { desk.Ask(question, misfile) }))
 }

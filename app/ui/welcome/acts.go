@@ -135,6 +135,8 @@ func (s *screen) leadButtons(g group) (row buttonRow) {
 		}))
 	}
 	switch {
+	case p.Side == marketplace.SideGuest && p.State == marketplace.PairingDone && len(g) == 1:
+		row.add(xwidget.Secondary, "It did not take place", func() { s.correctOutcome(p) })
 	case p.Side != marketplace.SideGuest || !isOpen(p):
 	case p.State == marketplace.PairingAsked:
 		row.add(xwidget.Secondary, "Withdraw request", func() { s.withdraw(g, "Withdraw this request?", "Withdraw request") })
@@ -238,6 +240,16 @@ func (s *screen) recordOutcome(g group) {
 			}
 			return marketplace.FinishPairing{Pairing: id, To: outcomes[outcome.Selected], On: on}
 		})
+	})
+}
+
+func (s *screen) correctOutcome(p marketplace.PairingRow) {
+	s.desk.Ask(ui.Question{
+		Title: "Record that this help did not take place?", Verb: "Save correction", Keep: "Go back", Destructive: true,
+		Body: group{p}.title() + ". Reports will no longer count this help. You cannot undo this.",
+	}, func() {
+		on := min(p.At.Date(), s.today())
+		s.act(marketplace.FinishPairing{Pairing: p.Pairing, To: marketplace.PairingNotDone, On: on}, "The correction has been saved.")
 	})
 }
 

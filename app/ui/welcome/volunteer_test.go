@@ -249,6 +249,15 @@ func TestATaskLeadsToItsPairing(t *testing.T) {
 	}
 }
 
+func TestALeadCorrectsAPickupThatWasTickedAsDone(t *testing.T) {
+	p := m.PairingRow{Pairing: id(1), Guest: "Amara Osei", Side: m.SideGuest, Kind: m.OfferPickup, State: m.PairingDone, At: at(19, 6)}
+	desk := uitest.New(t)
+	desk.SayYes = true
+	desk.Put(welcome.New(desk, &data{pairings: []m.PairingRow{p}}, ui.ToID(ui.PageWelcome, p.Pairing)))
+	uitest.Press(t, desk, "It did not take place")
+	expect.Equal(t, desk.Done, []m.Command{m.FinishPairing{Pairing: id(1), To: m.PairingNotDone, On: date(19)}})
+}
+
 func TestALeadActsOnARequest(t *testing.T) {
 	p := m.PairingRow{
 		Pairing: id(1), Guest: "Amara Osei", Side: m.SideGuest, Offer: id(9), Volunteer: "Mair Jones", VolunteerID: id(8),

@@ -3,7 +3,6 @@
 package catchup
 
 import (
-	"cmp"
 	"slices"
 
 	"settle.example/settle/marketplace"
@@ -55,7 +54,11 @@ type Call struct {
 	Journey *marketplace.Journey
 	Step    string
 
-	Stay          marketplace.JourneyBed // the latest to begin, if any
+	// Homes is set instead of Stay if the guest could be in more than one place. It has the call as it would be in each
+	// home, starting with the latest recorded arrival, and then as it would be somewhere else.
+	Homes []*Call
+
+	Stay          marketplace.JourneyBed // zero if there is no host to ask about
 	FirstNight    marketplace.Date       // the recorded one, or else the probable one
 	MovingIn      bool
 	RightToRent   bool
@@ -73,13 +76,19 @@ type Call struct {
 // Of reads only the journey, so that Home can ask it about everyone.
 func Of(j *marketplace.Journey, step string, caller marketplace.ID) *Call {
 	c := &Call{Journey: j, Step: step}
+	c.findSteps(caller)
 	if j.Leads {
-		c.findStay()
 		c.findHelp()
+		c.findHomes(caller)
 	}
-	if step == First { // one that is made late may be the only call before the stay ends
+	return c
+}
+
+func (c *Call) findSteps(caller marketplace.ID) {
+	j := c.Journey
+	if c.Step == First { // one that is made late may be the only call before the stay ends
 		c.NextHome = j.MustMoveOn && j.Today > j.Lands.Date()+week
-		return c
+		return
 	}
 	for i := range j.Steps {
 		s := &j.Steps[i]
@@ -92,34 +101,6 @@ func Of(j *marketplace.Journey, step string, caller marketplace.ID) *Call {
 		}
 	}
 	c.NextHome = c.NextHome || j.MustMoveOn
-	return c
-}
-
-func (c *Call) findStay() {
-	today, landed := c.Journey.Today, marketplace.NightOf(c.Journey.Lands)
-	for _, b := range c.Journey.Beds() {
-		isDue := b.State == marketplace.StateConfirmed && b.Dates.From <= today
-		endedBeforeLanding := b.Dates.To <= landed
-		mayLiveThere := c.Stay.State == marketplace.StateArrived ||
-			c.Stay.State == marketplace.StateConfirmed && max(landed, c.Stay.Dates.From) < b.Dates.From
-		// Until a move is recorded, "not safe" must stop the host whose home they are in, not their way out.
-		mayStayOn := c.Stay.Dates.To >= today || c.Stay.Stopped && c.Stay.State == marketplace.StateArrived
-		awaitsMove := mayLiveThere && mayStayOn && c.Stay.Room != b.Room
-		if isDue && !endedBeforeLanding && !awaitsMove || !b.ArrivedOn.IsZero() {
-			c.Stay = b
-		}
-	}
-	c.FirstNight = cmp.Or(c.Stay.ArrivedOn, marketplace.ProbableFirstNight(c.Stay.Dates, c.Journey.Lands))
-	if !c.Stay.State.In(marketplace.StateConfirmed, marketplace.StateArrived) {
-		return
-	}
-	staysOn := slices.ContainsFunc(c.Journey.Beds(), func(next marketplace.JourneyBed) bool {
-		return next.Room == c.Stay.Room && next.Dates.From == c.Stay.Dates.To
-	})
-	c.MovingIn = c.Stay.ArrivedOn.IsZero()
-	c.RightToRent = c.Stay.InHome && !c.Stay.RightToRent
-	// A host who is stopped must not hear of a departure too soon, and one guest cannot answer for a shared room.
-	c.Leaving = c.Stay.Dates.To <= today && !staysOn && !c.Stay.Stopped && !c.Stay.Shared
 }
 
 func (c *Call) findHelp() {

@@ -10,6 +10,11 @@ import (
 
 // Complete adds what takes the booking's whole history to know.
 func (c *Call) Complete(v marketplace.View) error {
+	for _, home := range c.Homes {
+		if err := home.Complete(v); err != nil {
+			return err
+		}
+	}
 	if c.Stay.Booking.IsZero() {
 		return nil
 	}
@@ -37,7 +42,7 @@ func (c *Call) Complete(v marketplace.View) error {
 	lastDay := min(c.Journey.Today, cmp.Or(c.Stay.LeftOn, c.Stay.Dates.To))
 	c.Feelings = said.ForGuest && !slices.ContainsFunc(said.Given, func(a safety.GivenAnswers) bool {
 		isTheirs := a.From == marketplace.SideGuest && a.Guest == c.Journey.Arrival && !a.Misfiled
-		return isTheirs && a.At.Date() > max(lastDay-week, c.Stay.Dates.From-1)
+		return isTheirs && a.At >= c.Journey.AnswersFrom && a.At.Date() > max(lastDay-week, c.Stay.Dates.From-1)
 	})
 	return nil
 }
@@ -73,9 +78,23 @@ func Label(step string) string {
 	return "Record call"
 }
 
-// Way returns the commands for a completed call in which everything went as planned, and names what they are about.
+// Ways returns a way to record the call for each place where the guest may be, and what to ask about.
+func (c *Call) Ways(booking Bookings) (ways []marketplace.Way, topics []string) {
+	way, topics := c.way()
+	if len(c.Homes) == 0 {
+		return []marketplace.Way{way}, topics
+	}
+	for i, name := range c.HomeNames(booking) {
+		way, _ = c.Homes[i].way()
+		way.Label += " (" + name + ")"
+		ways = append(ways, way)
+	}
+	return ways, append([]string{"whose home they are in", "whether they feel safe there"}, topics...)
+}
+
+// way returns the commands for a completed call in which everything went as planned, and names what they are about.
 // Safety comes first, a check comes before the departure that would refuse it, and the call itself comes last.
-func (c *Call) Way() (way marketplace.Way, topics []string) {
+func (c *Call) way() (way marketplace.Way, topics []string) {
 	var all marketplace.Batch
 	ask := func(open bool, topic string, commands ...marketplace.Command) {
 		if open {
@@ -103,7 +122,12 @@ func In(t *marketplace.Task) (tick marketplace.TickStep, ok bool) {
 	if len(t.Ways()) == 0 {
 		return tick, false
 	}
-	all, _ := t.Ways()[0].Do.(marketplace.Batch)
+	return RecordedBy(t.Ways()[0])
+}
+
+// RecordedBy returns the call that a way records, if it is one of [Call.Ways].
+func RecordedBy(way marketplace.Way) (tick marketplace.TickStep, ok bool) {
+	all, _ := way.Do.(marketplace.Batch)
 	if len(all.Commands) == 0 {
 		return tick, false
 	}

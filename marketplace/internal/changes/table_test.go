@@ -293,7 +293,7 @@ var noRow = map[string]string{
 		marketplace.StillGo marketplace.KeepVolunteer marketplace.GivePhone match.AskInTurn match.StopSearch match.Advance waiting.Replace
 		matching.afterMatch`,
 	"it is a message, a note or a photo": `marketplace.RecordMessage marketplace.FollowUpMessage marketplace.RecordAnswers
-		safety.FollowUpHost safety.FollowUpGuest
+		safety.FollowUpHost safety.FollowUpGuest safety.MisfileAnswers
 		marketplace.TickStep marketplace.RecordNoAnswer marketplace.WriteLetter marketplace.SealLetter marketplace.LogContact
 		marketplace.NoteWishToMove marketplace.RecordUnanswered marketplace.RecordNotices marketplace.AddPhoto waiting.Withdraw
 		marketplace.RemovePhoto reply.saveMessage marketplace.EraseLetter diary.Add diary.MarkDone diary.PutOff diary.HandOver diary.Erase giveaway.Remove`,

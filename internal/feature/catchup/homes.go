@@ -1,0 +1,117 @@
+package catchup
+
+import (
+	"cmp"
+	"slices"
+
+	"settle.example/settle/marketplace"
+)
+
+// findHomes never guesses where the guest is, because "not safe" stops the host that it is saved against.
+func (c *Call) findHomes(caller marketplace.ID) {
+	stays := c.Journey.Stays()
+	open := c.openHomes(stays)
+	own := slices.IndexFunc(open, func(b marketplace.JourneyBed) bool { return b.Host == caller })
+	isOutside := c.Journey.HasBedOutside()
+	switch {
+	case own >= 0: // the question would show a host that their guest has somewhere else to go
+		c.askAbout(open[own])
+	case len(open) == 1 && c.hasBegun(open[0]) && !isOutside:
+		c.askAbout(open[0])
+	case len(open) > 0:
+		elsewhere := *c
+		for _, stay := range open {
+			there := elsewhere
+			there.askAbout(stay)
+			c.Homes = append(c.Homes, &there)
+		}
+		c.Homes = append(c.Homes, &elsewhere)
+	case len(stays) > 0 && !isOutside:
+		c.askAbout(stays[len(stays)-1])
+	}
+}
+
+func isOpen(b marketplace.JourneyBed) bool {
+	return b.State.In(marketplace.StateConfirmed, marketplace.StateArrived)
+}
+
+// openHomes returns one open booking for each home: the last to begin, or else the first to come.
+func (c *Call) openHomes(stays []marketplace.JourneyBed) (homes []marketplace.JourneyBed) {
+	for _, b := range stays {
+		same := slices.IndexFunc(homes, func(h marketplace.JourneyBed) bool { return cmp.Or(h.Home, h.Room) == cmp.Or(b.Home, b.Room) })
+		switch {
+		case !isOpen(b):
+		case same < 0:
+			homes = append(homes, b)
+		case c.hasBegun(b):
+			homes[same] = b
+		}
+	}
+	slices.SortStableFunc(homes, func(x, y marketplace.JourneyBed) int { return cmp.Compare(y.ArrivedOn, x.ArrivedOn) })
+	return homes
+}
+
+func (c *Call) hasBegun(b marketplace.JourneyBed) bool {
+	return !b.ArrivedOn.IsZero() || b.Dates.From <= c.Journey.Today && b.Dates.To > marketplace.NightOf(c.Journey.Lands)
+}
+
+func (c *Call) askAbout(stay marketplace.JourneyBed) {
+	c.Stay = stay
+	c.FirstNight = cmp.Or(c.Stay.ArrivedOn, marketplace.ProbableFirstNight(c.Stay.Dates, c.Journey.Lands))
+	if !isOpen(stay) || !c.hasBegun(stay) {
+		return
+	}
+	staysOn := slices.ContainsFunc(c.Journey.Beds(), func(next marketplace.JourneyBed) bool {
+		return next.Room == stay.Room && next.Dates.From == stay.Dates.To
+	})
+	c.MovingIn = stay.ArrivedOn.IsZero()
+	c.RightToRent = stay.InHome && !stay.RightToRent
+	// A host who is stopped must not hear of a departure too soon, and one guest cannot answer for a shared room.
+	c.Leaving = stay.Dates.To <= c.Journey.Today && !staysOn && !stay.Stopped && !stay.Shared
+}
+
+// Bookings finds a booking's row, which is zero if there is none.
+type Bookings func(marketplace.ID) marketplace.BookingRow
+
+// BookingsOf looks among one guest's bookings.
+func BookingsOf(guest *marketplace.ArrivalDetail) Bookings {
+	return func(id marketplace.ID) marketplace.BookingRow {
+		for _, b := range guest.Bookings {
+			if b.Booking == id {
+				return b
+			}
+		}
+		return marketplace.BookingRow{}
+	}
+}
+
+// HomeNames names each of [Call.Homes]. It adds the dates to names that are alike.
+func (c *Call) HomeNames(booking Bookings) (names []string) {
+	count := map[string]int{}
+	for _, home := range c.Homes {
+		name := "Somewhere else"
+		if !home.Stay.Booking.IsZero() {
+			row := booking(home.Stay.Booking)
+			name = cmp.Or(row.HostName, row.RoomTitle)
+		}
+		names = append(names, name)
+		count[name]++
+	}
+	for i, name := range names {
+		if count[name] > 1 {
+			names[i] += ", " + c.Homes[i].Stay.Dates.String()
+		}
+	}
+	return names
+}
+
+// Advice takes the place of the question about feeling safe with a host, where the caller cannot record that.
+func (c *Call) Advice() string {
+	switch {
+	case c.OwnGuest:
+		return "You are their host, so someone else should phone them and ask whether they feel safe."
+	case c.Stay.Booking.IsZero() && len(c.Homes) == 0:
+		return "Ask whether they feel safe where they are."
+	}
+	return ""
+}

@@ -200,6 +200,17 @@ func TestNotSafeIsSavedAgainstTheHomeThatWasSelected(t *testing.T) {
 	}
 }
 
+func TestMovingIntoTheNewHomeLeavesATaskAboutTheOld(t *testing.T) {
+	s := newStay(t, 2)
+	s.Do(s.lead, m.MarkArrived{Booking: s.booking, On: s.nights.From})
+	s.agreeMove()
+	s.open(s.lead, catchup.First)
+	s.answer("Whose home", "Hilda Brook", "move in", "Yes")
+	expect.Equal(t, s.save(), true)
+	expect.Equal(t, s.booked().State, m.StateArrived)
+	expect.Contains(t, s.home(), "Ada Alder is recorded as staying in 2 rooms")
+}
+
 func TestSomewhereElseRecordsNothingAboutAHost(t *testing.T) {
 	s := newStay(t, 2)
 	s.Do(s.lead, m.Arrange{Arrival: s.ada, Gap: m.GapBed, Nights: m.Range{From: s.nights.From, To: s.nights.From + 3}})

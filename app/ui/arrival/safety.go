@@ -76,7 +76,8 @@ func (s *screen) stayQuestions() fyne.CanvasObject {
 		"whether they would do it again. The host never sees the answers.")
 	for _, a := range slices.Backward(s.stay.feedback.Given) {
 		if a.From == marketplace.SideGuest && a.Guest == s.detail.Arrival && !a.Misfiled {
-			words = safetyforms.CorrectableAnswers(s.desk, "Last answers", a)
+			stay := catchup.BookingsOf(&s.detail)(a.Booking)
+			words = safetyforms.CorrectableAnswers(s.desk, "Last answers about "+cmp.Or(stay.HostName, stay.RoomTitle), a)
 			break
 		}
 	}

@@ -80,6 +80,8 @@ func Of(j *marketplace.Journey, step string, caller marketplace.ID) *Call {
 	if j.Leads {
 		c.findHelp()
 		c.findHomes(caller)
+	} else {
+		c.OwnGuest = j.IsHost(caller)
 	}
 	return c
 }

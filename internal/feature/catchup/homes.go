@@ -23,6 +23,7 @@ func (c *Call) findHomes(caller marketplace.ID) {
 		for _, stay := range open {
 			there := elsewhere
 			there.askAbout(stay)
+			there.Leaving = false // they have just said that they are there
 			c.Homes = append(c.Homes, &there)
 		}
 		c.Homes = append(c.Homes, &elsewhere)

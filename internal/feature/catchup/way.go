@@ -89,7 +89,7 @@ func (c *Call) Ways(booking Bookings) (ways []marketplace.Way, topics []string) 
 		way.Label += " (" + name + ")"
 		ways = append(ways, way)
 	}
-	return ways, append([]string{"whose home they are in", "whether they feel safe there"}, topics...)
+	return ways, append([]string{"whose home they are in", "their stay"}, topics...)
 }
 
 // way returns the commands for a completed call in which everything went as planned, and names what they are about.

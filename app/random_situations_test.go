@@ -45,9 +45,9 @@ var situations = map[string]func(*randomUser) m.ID{
 		u.addArrival()
 		return booking
 	},
-	"due-today": (*randomUser).addGuestDueToday,
+	"due-today": func(u *randomUser) m.ID { return u.addGuestDueToday(m.ID{}) },
 	"first-call": func(u *randomUser) m.ID {
-		guest := u.addGuestDueToday()
+		guest := u.addGuestDueToday(u.addMember(m.RoleHost)) // a host is not given the call
 		u.act(m.TickStep{Arrival: guest, Step: "checkin_1", State: m.StepPlanned, On: m.DateOf(u.now())})
 		return guest
 	},
@@ -240,12 +240,12 @@ func (u *randomUser) addComputer() m.Me {
 	return must(second.Me(ctx))
 }
 
-func (u *randomUser) addGuestDueToday() m.ID {
+func (u *randomUser) addGuestDueToday(host m.ID) m.ID {
 	now := m.InstantOf(u.now())
 	guest := u.act(m.RecordArrival{
 		Facts: m.ArrivalFacts{Org: "RA2", Group: "nurse", At: now, Nights: 28}, Personal: m.Personal{Given: "Mira", Family: "Das"},
 	})
-	booking := u.act(m.RequestBooking{Room: u.addRoom(m.ID{}), Arrivals: []m.ID{guest}, Dates: m.Range{From: now.Date(), To: now.Date() + 28}})
+	booking := u.act(m.RequestBooking{Room: u.addRoom(host), Arrivals: []m.ID{guest}, Dates: m.Range{From: now.Date(), To: now.Date() + 28}})
 	u.act(m.AcceptBooking{Booking: booking})
 	u.act(m.ConfirmBooking{Booking: booking})
 	return guest

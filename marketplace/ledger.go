@@ -16,6 +16,7 @@ const (
 	ByGuestOrg
 	ByArea
 	ByGroup
+	BySupply
 )
 
 // NightsFilter restricts the ledger. Dates are half-open; zero is open.
@@ -30,6 +31,7 @@ type NightsFilter struct {
 	WithMonth Date // Stays: only nights in the month of this date
 	Offset    int
 	Limit     int
+	Supply    string // see [Stay.SupplyCode]
 }
 
 // NightsRow is one group of the ledger, not yet suppressed. Money is for nights slept.
@@ -55,6 +57,9 @@ type NightsRow struct {
 	Uncapped     int    // nights slept in organisations' rooms at rents above the cap, for which no saving is counted
 	UncappedRent Pence  // their part of Rent
 	AveragesFrom string // the source and age of the averages behind Saving; only if the ledger is not grouped
+
+	Supply string // see [Stay.SupplyCode]
+	Hosts  int    // different hosts behind the nights slept; only if the ledger is grouped by supply
 }
 
 // Stay holds the nights of one booking. The figures in reports are sums of stays.
@@ -85,13 +90,25 @@ type Stay struct {
 	Late    []LateNights
 	Began   Date // its first night, where a filter has clipped it
 
-	Imported *StayImported // set for a finished stay from a list, which has no Booking
+	Imported      *StayImported // set for a finished stay from a list, which has no Booking
+	SupplyUnknown bool          // it was imported, and neither its room nor its host is in Settle
 
 	left []GuestLeft // of Persons, those who did not stay to the end
 }
 
-// GroupNights groups stays as the filter asks, in the order of month, host organisation, guest organisation, area and
-// staff group. Nights are counted by the month in which they begin. The rent of a part of a stay is what its nights add
+// SupplyNotRecorded is the code of stays whose kind of room is not known.
+const SupplyNotRecorded = "not_recorded"
+
+// SupplyCode returns the code of the stay's [Supply], or [SupplyNotRecorded].
+func (s *Stay) SupplyCode() string {
+	if s.SupplyUnknown {
+		return SupplyNotRecorded
+	}
+	return s.Supply.String()
+}
+
+// GroupNights groups stays as the filter asks, in the order of month, host organisation, guest organisation, area, staff
+// group and supply. Nights are counted by the month in which they begin. The rent of a part of a stay is what its nights add
 // to the rent of the stay, so that the parts of a stay add up to the penny however they are grouped. Limit and Offset
 // are left to the caller.
 func GroupNights(stays []Stay, f NightsFilter, sys *System) []NightsRow {
@@ -173,7 +190,7 @@ func (f NightsFilter) window() Range {
 // admits reports whether a stay matches the filter when counted under the organisations host and guest.
 func (f NightsFilter) admits(s *Stay, host, guest string) bool {
 	return (f.HostOrg == "" || f.HostOrg == host) && (f.GuestOrg == "" || f.GuestOrg == guest) &&
-		(f.Area == "" || f.Area == s.Area) && (f.Group == "" || f.Group == s.Group)
+		(f.Area == "" || f.Area == s.Area) && (f.Group == "" || f.Group == s.Group) && (f.Supply == "" || f.Supply == s.SupplyCode())
 }
 
 // follower maps an organisation to its successor if the filter asks for that.
@@ -195,11 +212,11 @@ func (f *follower) org(code string) string {
 	return to
 }
 
-// nightsKey is the grouping key without the month: the numbers of host organisation, guest organisation, area and staff
-// group.
-type nightsKey [4]int32
+// nightsKey is the grouping key without the month: the numbers of host organisation, guest organisation, area, staff
+// group and supply.
+type nightsKey [5]int32
 
-// groupKey is a key and a month by their numbers: cheaper to look up than four strings and a date.
+// groupKey is a key and a month by their numbers: cheaper to look up than five strings and a date.
 type groupKey struct {
 	key   int32
 	month int32
@@ -207,8 +224,8 @@ type groupKey struct {
 
 type nightsGroup struct {
 	row NightsRow
-	// The numbers of the people and rooms in the group, with duplicates.
-	people, planned, rooms []int32
+	// The numbers of the people, rooms and hosts in the group, with duplicates.
+	people, planned, rooms, hosts []int32
 }
 
 // grouping gathers stays into rows. It never looks at single nights: a stay of a year costs twelve steps.
@@ -268,7 +285,7 @@ func (g *grouping) key(s *Stay, host, guest string) int32 {
 	for i, part := range [...]struct {
 		by   NightsBy
 		word string
-	}{{ByHostOrg, host}, {ByGuestOrg, guest}, {ByArea, s.Area}, {ByGroup, s.Group}} {
+	}{{ByHostOrg, host}, {ByGuestOrg, guest}, {ByArea, s.Area}, {ByGroup, s.Group}, {BySupply, s.SupplyCode()}} {
 		if g.by&part.by != 0 {
 			k[i] = numberOf(g.words, part.word)
 		}
@@ -330,6 +347,9 @@ func (g *grouping) count(key groupKey, s *Stay, slept, planned Range) {
 	}
 	group.people = g.appendPresent(group.people, s, slept)
 	group.rooms = append(group.rooms, g.room)
+	if g.by&BySupply != 0 { // a home with no named host still has one
+		group.hosts = append(group.hosts, numberOf(g.ids, cmp.Or(s.HostID, s.Home, s.Room)))
+	}
 }
 
 // rows names the groups, counts each person and room once in each, and sorts.
@@ -340,6 +360,7 @@ func (g *grouping) rows() []NightsRow {
 	for key, group := range g.groups {
 		row, k := group.row, keys[key.key]
 		row.HostOrg, row.GuestOrg, row.Area, row.Group = words[k[0]], words[k[1]], words[k[2]], words[k[3]]
+		row.Supply, row.Hosts = words[k[4]], count.of(group.hosts)
 		if key.month > 0 {
 			row.Month = monthStart(int(key.month) - 1)
 		}
@@ -348,7 +369,7 @@ func (g *grouping) rows() []NightsRow {
 	}
 	slices.SortFunc(rows, func(a, b NightsRow) int {
 		return cmp.Or(cmp.Compare(a.Month, b.Month), cmp.Compare(a.HostOrg, b.HostOrg), cmp.Compare(a.GuestOrg, b.GuestOrg),
-			cmp.Compare(a.Area, b.Area), cmp.Compare(a.Group, b.Group))
+			cmp.Compare(a.Area, b.Area), cmp.Compare(a.Group, b.Group), cmp.Compare(a.Supply, b.Supply))
 	})
 	return rows
 }

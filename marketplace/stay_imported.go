@@ -55,7 +55,7 @@ func (f *StayImported) Counted(sys *System, recorded Date) Stay {
 	s := Stay{
 		Room: f.Room, HostID: f.Host, HostOrg: f.HostOrg, GuestOrg: f.Org, Area: cmp.Or(f.Area, "Area not recorded"),
 		Group: f.Group, Slept: f.Nights, Week: f.Week, People: len(f.People), Persons: f.People,
-		NotedOn: recorded, Imported: f,
+		NotedOn: recorded, Imported: f, SupplyUnknown: sys.Persons[f.Host] == nil,
 	}
 	if policy, ok := sys.CapOn(f.Nights.From); ok {
 		s.Cap, s.AvgWeek = policy.Ref, sys.AverageUnder(policy.Ref, f.Area, f.Included)

@@ -30,6 +30,11 @@ func (c *nightsCmd) Run(e *env) error {
 		if len(whole) > 0 {
 			l.Whole = whole[0]
 		}
+		if c.Format != "csv" {
+			if l.Supply, err = s.Nights(e.ctx, marketplace.NightsFilter{From: f.From, To: f.To, By: marketplace.BySupply}); err != nil {
+				return err
+			}
+		}
 		unrecorded, err := s.UnrecordedNights(e.ctx, f)
 		if err != nil {
 			return err
@@ -89,6 +94,8 @@ type nightsOut struct {
 	// Only in an internal report.
 	UnrecordedByMonth map[string]int `json:"unrecorded_by_month,omitzero"`
 	UnrecordedByOrg   map[string]int `json:"unrecorded_by_guest_org,omitzero"`
+
+	InStaffHomes *int64 `json:"staff_home_nights"`
 }
 
 type nightsRowOut struct {
@@ -97,6 +104,7 @@ type nightsRowOut struct {
 	GuestOrg string `json:"guest_org,omitempty"`
 	Area     string `json:"area,omitempty"`
 	Group    string `json:"staff_group,omitempty"`
+	Supply   string `json:"supply,omitempty"`
 	Nights   *int64 `json:"nights"`
 	Planned  *int64 `json:"planned"`
 	People   *int64 `json:"people"`
@@ -113,7 +121,7 @@ func writeNights(w io.Writer, l report.Ledger, help report.Help, unrecorded prob
 	if l.Internal || l.Whole.NotedLater == 0 {
 		out.Later = &l.Whole.NotedLater
 	}
-	out.SavingNotes = list(l.SavingNotes())
+	out.SavingNotes, out.InStaffHomes = list(l.SavingNotes()), number(l.NightsIn(marketplace.SupplyHome.String()))
 	if l.Internal {
 		out.Uncapped = &l.Whole.Uncapped
 		out.UnrecordedByMonth, out.UnrecordedByOrg = map[string]int{}, unrecorded.ByTrust
@@ -124,7 +132,7 @@ func writeNights(w io.Writer, l report.Ledger, help report.Help, unrecorded prob
 	for _, r := range rows {
 		o := nightsRowOut{
 			HostOrg: r.HostOrg, GuestOrg: r.GuestOrg, Area: r.Area, Group: r.Group, Nights: number(r.Published.Nights), Planned: number(r.Published.Planned),
-			People: number(r.Published.People), Rent: number(r.Published.Rent), Saving: number(r.Published.Saving),
+			People: number(r.Published.People), Rent: number(r.Published.Rent), Saving: number(r.Published.Saving), Supply: r.Supply,
 		}
 		if l.By&marketplace.ByMonth != 0 {
 			o.Month = r.Month.Time().Format("2006-01")

@@ -36,6 +36,10 @@ type documentFlags struct {
 	Out    string `placeholder:"FILE" type:"path" help:"Save the report to this file. Required for xlsx and pdf."`
 }
 
+func (c documentFlags) isFormat(name string) bool {
+	return c.Format == name || c.Format == "auto" && report.FormatOf(c.Out) == name
+}
+
 func (c documentFlags) writeDocument(e *env, r report.Report, asJSON any) error {
 	flags := reportFlags{Format: c.Format, Out: c.Out}
 	if err := flags.chooseFormat(e); err != nil {
@@ -149,7 +153,11 @@ func (c *boardCmd) Run(e *env) error {
 		if c.LastQuarter {
 			c.Months, c.To = 3, period.Days(period.LastQuarter, p.Today).To
 		}
-		r, err := p.BoardPaper(e.ctx, assess.PaperPeriod{Months: c.Months, Before: c.To, Year: c.Year.days.From, SinceStart: c.SinceStart})
+		paper := p.BoardPaper
+		if c.isFormat("pdf") || c.isFormat("html") {
+			paper = p.PrintedPaper
+		}
+		r, err := paper(e.ctx, assess.PaperPeriod{Months: c.Months, Before: c.To, Year: c.Year.days.From, SinceStart: c.SinceStart})
 		if err != nil {
 			return err
 		}

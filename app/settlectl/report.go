@@ -20,7 +20,7 @@ type reportFlags struct {
 	From     marketplace.Date     `year:"nearest" xor:"from" placeholder:"DATE" help:"The start date for the report."`
 	To       marketplace.Date     `year:"nearest" xor:"to" placeholder:"DATE" help:"The end date for the report. This date is not included."`
 	Year     financialYear        `xor:"from,to" placeholder:"YEAR" help:"Cover the NHS financial year that starts on 1 April of this year."`
-	By       marketplace.NightsBy `placeholder:"WHAT" help:"How to group the figures: month, host_org, guest_org, area or staff_group. Use commas to choose more than one."`
+	By       marketplace.NightsBy `placeholder:"WHAT" help:"How to group the figures: month, host_org, guest_org, area, staff_group or, for nights, supply (the type of room). Use commas to choose more than one."`
 	Follow   bool                 `help:"If an organisation has closed or merged, count it under the organisation that replaced it."`
 	Format   string               `enum:"auto,table,csv,json,xlsx,pdf,html" default:"auto" help:"The format: table, csv, json, xlsx, pdf or html. Default: based on the --out file name, or table if there is no file."`
 	Out      string               `placeholder:"FILE" type:"path" help:"Save the report to this file. Required for xlsx and pdf."`
@@ -74,7 +74,7 @@ func (c *reportFlags) withHelp(e *env, write func(*sqlite.Store, report.Help) er
 		names := marketplace.OrgNames{Recorded: orgs}
 		return write(s, report.Help{Counts: counts, Scope: report.Ledger{
 			By: c.By, From: c.From, To: c.To, System: me.System, Made: e.time(), Internal: c.Internal, Rehearsal: me.Rehearsal,
-			Org: names.Name, Group: ref.StaffGroupLabel,
+			Org: names.Name, Group: ref.StaffGroupLabel, SeveralTrusts: !me.OneTrust,
 		}})
 	})
 }

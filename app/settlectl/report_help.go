@@ -1,6 +1,7 @@
 package main
 
 import (
+	"errors"
 	"io"
 
 	"settle.example/settle/marketplace"
@@ -20,6 +21,9 @@ func (*helpReportCmd) Help() string {
 
 // Run reports it.
 func (c *helpReportCmd) Run(e *env) error {
+	if c.By&marketplace.BySupply != 0 {
+		return usageError{errors.New("only nights can be grouped by supply. Choose another value for --by")}
+	}
 	return c.withHelp(e, func(_ *sqlite.Store, h report.Help) error {
 		err := c.deliver(e, func(w io.Writer) error {
 			if c.Format == "json" {

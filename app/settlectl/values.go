@@ -123,6 +123,7 @@ var groupings = []struct {
 	{"guest_org", marketplace.ByGuestOrg},
 	{"area", marketplace.ByArea},
 	{"staff_group", marketplace.ByGroup},
+	{"supply", marketplace.BySupply},
 }
 
 func parseBy(s string) (marketplace.NightsBy, error) {
@@ -135,7 +136,7 @@ next:
 				continue next
 			}
 		}
-		return 0, errors.New("enter month, host_org, guest_org, area or staff_group. Use commas to choose more than one")
+		return 0, errors.New("enter month, host_org, guest_org, area, staff_group or supply. Use commas to choose more than one")
 	}
 	return by, nil
 }

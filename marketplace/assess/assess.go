@@ -77,7 +77,7 @@ func orgsByName[V any](p *Progress, orgs map[string]V) []string {
 }
 
 func (p *Progress) titled(title, subtitle string) report.Report {
-	return report.Report{Title: title, Subtitle: subtitle, System: report.SystemOf(p.me), Made: p.now.In(marketplace.London)}
+	return report.Report{Title: title, Subtitle: subtitle, System: report.SystemOf(p.me), Made: p.now.In(marketplace.London), Practice: p.me.Rehearsal}
 }
 
 // Choice is one of a fixed list. Its key is stored, so it never changes its meaning.

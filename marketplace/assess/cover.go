@@ -141,11 +141,13 @@ func (c *Cover) count(person *support.Person) {
 	}
 	for _, step := range person.Steps {
 		share := c.shares[orgStep{person.Org, step.Key}]
-		switch step.Outcome {
-		case support.Received:
+		switch {
+		case share.unknown, step.Outcome == support.Unknown:
+			share = Share{unknown: true}
+		case step.Outcome == support.Received:
 			share.due++
 			share.received++
-		case support.Missed:
+		case step.Outcome == support.Missed:
 			share.due++
 		default:
 			share.optional = true
@@ -233,6 +235,12 @@ func (c *Cover) Report() report.Report {
 
 const supportHeading = "Support arranged"
 
+const unknownPickups = "Airport pickups are not known for trusts whose travel details the author cannot read."
+
+func (c *Cover) hasUnknown() bool {
+	return len(c.orgsWith(func(s Share) bool { return s.unknown })) > 0
+}
+
 func (c *Cover) supportSections() []report.Section {
 	orgs := slices.DeleteFunc(slices.Clone(c.Orgs), func(org string) bool { return c.arrivals[org] == 0 })
 	if len(orgs) == 0 {
@@ -244,6 +252,9 @@ func (c *Cover) supportSections() []report.Section {
 	}
 	intro := proseSection(supportHeading, append([]string{"These figures are for people who arrived in the period " +
 		periodWords(c.Landed) + ". A bed, pickup or buddy counts here once it is arranged, even if it was not received."}, c.ranking()...)...)
+	if c.hasUnknown() {
+		intro[0].Paragraphs = append(intro[0].Paragraphs, unknownPickups)
+	}
 	return c.p.sideBySide(intro[0], "Support", orgs, rows)
 }
 

@@ -28,6 +28,8 @@ type PaperPeriod struct {
 // paper is what a board paper is made from.
 type paper struct {
 	*Progress
+	printed bool // see [Progress.PrintedPaper]
+	chart   *report.Chart
 	periods periods
 	cover   *Cover
 	recent  support.People // who arrived in the last retentionMonths
@@ -57,39 +59,56 @@ const (
 
 // BoardPaper returns a paper about the whole system: a front page to act on, then the topics that have figures.
 //
-// No two tables add up the same people: nights have one breakdown and a chart of totals, the two periods do not overlap, help and cover have
+// Nights are divided by trust, quarter and supply, but never by two at once. The two periods do not overlap, help and cover have
 // no totals, and every change and sentence is made from cells that are shown.
-func (p *Progress) BoardPaper(ctx context.Context, wanted PaperPeriod) (r report.Report, err error) {
+func (p *Progress) BoardPaper(ctx context.Context, wanted PaperPeriod) (report.Report, error) {
 	b := &paper{Progress: p}
-	if b.periods, err = p.choosePeriods(ctx, wanted); err != nil {
-		return r, err
+	if err := b.read(ctx, wanted); err != nil {
+		return report.Report{}, err
+	}
+	topics := slices.Concat([]topic{b.nightsTopic(b.chart)}, b.safetyTopics(),
+		[]topic{b.periods.helpTopic(), b.supportTopic(), b.offersTopic(), b.workforceTopic(), b.assessmentTopic(), b.planTopic()})
+	r := b.assemble(b.frontPage(topics, b.chart), topics)
+	if anyShown(topics) { // last, because programs may find the others by position
+		r.Sections, r.Notes = append(r.Sections, b.homesSection()), append(r.Notes, homesNote)
+	}
+	if r.Practice {
+		r.Notes = append(r.Notes, report.PracticeMark+".")
+	}
+	return r, nil
+}
+
+func (b *paper) read(ctx context.Context, wanted PaperPeriod) (err error) {
+	if b.periods, err = b.choosePeriods(ctx, wanted); err != nil {
+		return err
 	}
 	if err := b.readPeople(ctx, wanted.SinceStart); err != nil {
-		return r, err
+		return err
+	}
+	if err := b.readHomes(ctx); err != nil {
+		return err
 	}
 	if err := b.readShortages(ctx); err != nil {
-		return r, err
+		return err
 	}
-	if src, ok := p.src.(report.CaveatSource); ok {
+	if src, ok := b.src.(report.CaveatSource); ok {
 		if b.uncheckedRooms, err = src.BookedUnchecked(ctx, b.periods.now.Range); err != nil {
-			return r, err
+			return err
 		}
 	}
-	if b.safety, err = p.readSafety(ctx, b.periods); err != nil {
-		return r, err
+	if b.safety, err = b.readSafety(ctx, b.periods); err != nil {
+		return err
 	}
 	if b.cost, err = b.readCost(ctx); err != nil {
-		return r, err
+		return err
 	}
-	chart, err := p.quarterChart(ctx, b.periods)
-	if err != nil {
-		return r, err
-	}
-	topics := slices.Concat([]topic{b.nightsTopic(chart)}, b.safetyTopics(),
-		[]topic{b.periods.helpTopic(), b.supportTopic(), b.offersTopic(), b.workforceTopic(), b.assessmentTopic(), b.planTopic()})
-	r = p.titled("Board paper: support for international staff", periodWords(b.periods.now.Range))
-	r.Sections = b.frontPage(topics, chart)
-	r.Front = len(r.Sections)
+	b.chart, err = b.quarterChart(ctx, b.periods)
+	return err
+}
+
+func (b *paper) assemble(front []report.Section, topics []topic) report.Report {
+	r := b.titled("Board paper: support for international staff", periodWords(b.periods.now.Range))
+	r.Sections, r.Front = front, len(front)
 	for _, t := range topics {
 		r.Sections = append(r.Sections, t.sections...)
 		for _, note := range t.notes {
@@ -99,8 +118,8 @@ func (p *Progress) BoardPaper(ctx context.Context, wanted PaperPeriod) (r report
 		}
 	}
 	r.Notes = append(r.Notes, report.CompareNote,
-		"This paper shows each organisation’s latest self-assessment, pledges and workforce figures, as of "+p.Today.Long()+".")
-	return r, nil
+		"This paper shows each organisation’s latest self-assessment, pledges and workforce figures, as of "+b.Today.Long()+".")
+	return r
 }
 
 func (b *paper) readPeople(ctx context.Context, sinceStart bool) (err error) {
@@ -183,7 +202,11 @@ func (b *paper) assessmentTopic() topic {
 	evidence := tableOf(report.AlignLeft, "Organisation", "Topic", "Answer", "Evidence")
 	evidence.Shares = []float64{7.2, 4, 2.2, 11}
 	var all []report.Section
-	for _, list := range Lists {
+	lists := Lists
+	if b.printed {
+		lists = Lists[:1]
+	}
+	for _, list := range lists {
 		orgs := b.currentOrgs(func(org string) bool { return b.hasAnswered(org, list) })
 		if len(orgs) == 0 {
 			continue
@@ -217,7 +240,7 @@ func (b *paper) assessmentTopic() topic {
 			all = append(all, section)
 		}
 	}
-	if len(evidence.Rows) > 0 {
+	if len(evidence.Rows) > 0 && !b.printed {
 		all = append(all, report.Section{Heading: "Evidence for the answers", Table: evidence})
 	}
 	return topic{name: "self-assessments", sections: all}
@@ -226,9 +249,12 @@ func (b *paper) assessmentTopic() topic {
 func (b *paper) planTopic() topic {
 	plan := topic{name: "pledges"}
 	t := tableOf(report.AlignLeft, "Pledge", "Organisation", "Owner", "Due", "Status")
-	t.Shares = []float64{7, 4, 3, 4, 2}
+	t.Shares = []float64{9, 4, 3, 4.4, 2.2}
 	for _, x := range b.Pledges {
 		if x.State == marketplace.PledgeOpen || x.ClosedOn >= b.periods.now.From {
+			if b.printed {
+				x.Text = shortened(x.Text)
+			}
 			status := report.Text(b.Status(x))
 			if x.Overdue(b.Today) {
 				status = report.Rated(b.Status(x), report.Red)
@@ -236,8 +262,13 @@ func (b *paper) planTopic() topic {
 			t.Rows = append(t.Rows, append(textCells(x.Text, b.Name(x.Org), OwnerOf(x)), report.Date(x.Due.Time()), status))
 		}
 	}
+	summary := b.planSummary()
+	if b.printed && len(t.Rows) > maxPledges { // the open ones are first, in order of date
+		t.Rows = t.Rows[:maxPledges]
+		summary += fmt.Sprintf(" The first %d pledges are shown here, and the Excel version has them all.", maxPledges)
+	}
 	if len(t.Rows) > 0 {
-		plan.sections = []report.Section{{Heading: "Action plan", Paragraphs: []string{b.planSummary()}, Table: t}}
+		plan.sections = []report.Section{{Heading: "Action plan", Paragraphs: []string{summary}, Table: t}}
 	}
 	return plan
 }
@@ -264,7 +295,9 @@ func (b *paper) workforceTopic() topic {
 	add("Turnover (staff trained in the UK)", func(y Year) report.Cell { return y.rateCell(TrainedUK, Leavers) })
 	add("Turnover (all staff)", func(y Year) report.Cell { return y.rateCell(AllStaff, Leavers) })
 	for _, g := range staffGroups {
-		add("Turnover ("+strings.ToLower(g.Label)+")", func(y Year) report.Cell { return y.rateCell(g.Key, Leavers) })
+		if !b.printed {
+			add("Turnover ("+strings.ToLower(g.Label)+")", func(y Year) report.Cell { return y.rateCell(g.Key, Leavers) })
+		}
 	}
 	add("Progression (staff trained overseas)", func(y Year) report.Cell { return y.rateCell(TrainedOverseas, Promoted) })
 	add("Progression (staff trained in the UK)", func(y Year) report.Cell { return y.rateCell(TrainedUK, Promoted) })
@@ -282,7 +315,7 @@ func (b *paper) workforceTopic() topic {
 	for _, section := range all {
 		widenLabels(section.Table)
 	}
-	if bars := b.turnoverBars(); len(bars) > 1 {
+	if bars := b.turnoverBars(); len(bars) > 1 && !b.printed {
 		all[len(all)-1].Chart = &report.Chart{Title: "Turnover of staff trained overseas", Unit: "%", Bars: bars}
 	}
 	workforce.sections, workforce.notes = all, []string{FiguresNote}

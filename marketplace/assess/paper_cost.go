@@ -12,8 +12,9 @@ import (
 
 const costNote = "The cost is the part of the rent that trusts are recorded as paying, whether or not they have paid it yet. " +
 	"It leaves out rent that guests pay, stays with no recorded payer, imported past stays and staff time. " +
-	"It is hidden if either the cost or the remaining rent covers fewer than 8 guests or only one room. " +
-	"The cost for each night is the cost divided by all the nights that guests stayed, whoever paid."
+	"It is hidden if either the cost or the remaining rent covers fewer than 8 guests or only one room."
+
+const nightlyCostNote = "The cost for each night is the cost divided by all the nights that guests stayed, whoever paid."
 
 type costSource interface {
 	payment.BooksSource

@@ -6,39 +6,53 @@ import (
 
 	"settle.example/settle/marketplace/helpcount"
 	"settle.example/settle/marketplace/report"
+	"settle.example/settle/marketplace/safety"
 )
 
+// keyFigures leaves out of a printed paper what its results and risks have just given.
 func (b *paper) keyFigures() []report.Section {
 	t := tableOf(report.AlignRight, "Figure", "This period", "Previous period", "Change")
 	t.Shares = []float64{2.5, 1, 1.2, 1.05}
+	if b.printed {
+		t = tableOf(report.AlignRight, "Figure", "This period", "Previous period")
+		t.Shares[0] = 1.8
+	}
 	now, previous := b.periods.now, b.periods.previous
 	row := func(label string, now, previous report.Cell, unit func(int64) report.Cell) {
-		t.Rows = append(t.Rows, []report.Cell{report.Text(label), now, previous, changeWords(now, previous, unit)})
+		t.Rows = append(t.Rows, []report.Cell{report.Text(label), now, previous, changeWords(now, previous, unit)}[:len(t.Columns)])
+	}
+	detail := func(label string, now, previous report.Cell, unit func(int64) report.Cell) {
+		if !b.printed {
+			row(label, now, previous, unit)
+		}
 	}
 	_, hasUnrecorded := omissionOf(now.unrecorded(), previous.unrecorded())
 	nights := func() {
-		row("Nights that guests stayed", now.total.Nights, previous.total.Nights, report.Int)
+		detail("Nights that guests stayed", now.total.Nights, previous.total.Nights, report.Int)
 		if hasUnrecorded {
 			row("Nights not recorded yet", now.unrecorded(), previous.unrecorded(), report.Int)
 		}
 	}
 	if _, shown := omissionOf(now.total.Nights, previous.total.Nights); shown {
-		row("Guests who stayed (to the nearest 5)", b.besideArrivals(now.guests), previous.guests, report.Int)
+		detail("Guests who stayed (to the nearest 5)", b.besideArrivals(now.guests), previous.guests, report.Int)
 		nights()
 		row("Total rent, whoever pays it", now.total.Rent, previous.total.Rent, report.Estimate)
 		if c := b.cost; c != nil {
 			row("Cost to trusts"+b.only(c.org), c.now.whole(), c.previous.whole(), report.Estimate)
-			row("Cost to trusts for each night"+b.only(c.org), c.now.aNight(), c.previous.aNight(), report.Pence)
+			detail("Cost to trusts for each night"+b.only(c.org), c.now.aNight(), c.previous.aNight(), report.Pence)
 		}
-		row("Estimated savings on rent", now.total.Saving, previous.total.Saving, report.Estimate)
+		detail("Estimated savings on rent", now.total.Saving, previous.total.Saving, report.Estimate)
 	} else if hasUnrecorded {
 		nights()
 	}
+	if b.printed && now.phoned != notDue {
+		row(phonedLabel, now.phoned, previous.phoned, report.Int)
+	}
 	if s := b.safety; s != nil && s.now.Guests+s.previous.Guests > 0 {
-		row("Guests who felt safe"+b.only(s.org), feltSafe(s.now), feltSafe(s.previous), report.Int)
+		row("Guests who felt safe"+b.only(s.org), b.feltSafeOf(s.now), b.feltSafeOf(s.previous), report.Int)
 	}
 	if s := b.safety; s != nil && s.now.Opened+s.previous.Opened > 0 {
-		row("Incidents opened"+b.only(s.org), report.PublishPeople(s.now.Opened), report.PublishPeople(s.previous.Opened), report.Int)
+		detail("Incidents opened"+b.only(s.org), report.PublishPeople(s.now.Opened), report.PublishPeople(s.previous.Opened), report.Int)
 	}
 	for _, kind := range []helpcount.Kind{helpcount.Pickups, helpcount.Buddies} {
 		if _, shown := omissionOf(now.help[kind], previous.help[kind]); shown {
@@ -60,6 +74,13 @@ func (b *paper) keyFigures() []report.Section {
 		return nil
 	}
 	return []report.Section{section}
+}
+
+func (b *paper) feltSafeOf(f safety.Figures) report.Cell {
+	if b.printed && isPositive(b.answered(f)) {
+		return report.Text(feltSafe(f).String() + " of about " + b.answered(f).String())
+	}
+	return feltSafe(f)
 }
 
 // changeWords is empty unless both figures are plain numbers or amounts.

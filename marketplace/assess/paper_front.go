@@ -15,9 +15,11 @@ const (
 	maxRows        = 4 // of weak support, and of hospitals that are short
 	maxSteps       = 3
 	maxSuggestions = 1   // of the steps, unless there are too few pledges to fill them
-	maxStepLength  = 150 // characters; the action plan has the whole pledge
+	maxStepLength  = 150 // characters; the workbook has the whole pledge
 	maxNames       = 2   // organisations in a sentence
 )
+
+const noRisks = "Settle has found no risks in the figures shown. It cannot judge figures that are hidden or not recorded."
 
 // frontPage returns what a board needs in order to act, with the bad news first.
 func (b *paper) frontPage(topics []topic, chart *report.Chart) []report.Section {
@@ -37,7 +39,7 @@ func (b *paper) frontPage(topics []topic, chart *report.Chart) []report.Section 
 	nights := strings.TrimSpace("Nights: " + b.periods.nightsSentence() + " " + b.periods.now.caveats.Uncounted(false))
 	opening.Paragraphs = append(opening.Paragraphs, strings.TrimSpace(nights+" "+b.periods.now.caveats.Assumed(false)))
 	if len(risks) == 0 && anyShown(topics) {
-		opening.Paragraphs = append(opening.Paragraphs, "Risks: Settle has found no risks in the figures shown. It cannot judge figures that are hidden or not recorded.")
+		opening.Paragraphs = append(opening.Paragraphs, "Risks: "+noRisks)
 	}
 	weakest := b.weakestSections()
 	all := slices.Concat([]report.Section{opening}, b.keyFigures(), b.periods.trendSections(chart), weakest, b.shortageSections(weakest != nil))
@@ -45,10 +47,14 @@ func (b *paper) frontPage(topics []topic, chart *report.Chart) []report.Section 
 		all = append(all, others)
 	}
 	all = append(all, b.stepSections(requests(risks), b.nextSteps())...)
+	return append(all, leftOutSections(topics)...)
+}
+
+func leftOutSections(topics []topic) []report.Section {
 	if left := leftOut(topics); len(left) > 0 {
-		all = append(all, proseSection("Not in this paper", strings.Join(left, " "))...)
+		return proseSection("Not in this paper", strings.Join(left, " "))
 	}
-	return all
+	return nil
 }
 
 func anyShown(topics []topic) bool {

@@ -3,13 +3,13 @@ package assess
 import (
 	"bytes"
 	"fmt"
-	"regexp"
 	"strings"
 	"testing"
 
 	"settle.example/settle/internal/feature/shortage"
 	"settle.example/settle/internal/feature/support"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/pdftest"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/safety"
@@ -73,7 +73,7 @@ func TestTheFrontPageLeadsFromRisksToOwnersAndDates(t *testing.T) {
 		"[Estimated savings on rent £2,000 £0 Up £2,000]", "[Airport pickups (to the nearest 5) 30 0 Up 30]",
 	})
 	expect.Equal(t, r.Sections[0].Paragraphs, []string{
-		"Support: Recorded support is low at B.",
+		"Support: Recorded support is low, or may be, at B (1 step).",
 		"Retention: Turnover of staff trained overseas at B was 20% in the year ending in 2026, compared with 15% the year " +
 			"before and 10% for staff trained in the UK.",
 		"Nights: In 3 months, guests stayed for 400 nights across the whole scheme. The rent was an estimated £2,000 below the local average.",
@@ -122,17 +122,15 @@ func TestNoRiskIsMadeFromAHiddenFigure(t *testing.T) {
 		b.safety = &guestSafety{now: f}
 		return strings.Join(b.safetyRisk().facts, " ")
 	}
-	b.periods.now.total.Nights = report.Int(0)
 	expect.Equal(t, riskOf(safety.Figures{Hosts: 1}), "", "nobody has stayed")
-	b.periods.now.total.Nights = report.Suppressed()
 	for guests := 1; guests < 18; guests++ {
 		expect.Equal(t, riskOf(safety.Figures{Guests: guests, FeltSafe: guests - 1}), "", guests)
 	}
 	for n := 1; n <= 7; n++ {
-		expect.Equal(t, riskOf(safety.Figures{Guests: 40, FeltSafe: 40 - n, Opened: n, Hosts: n}),
-			"Not every guest felt safe. At least one incident was opened. No host is recorded as approved.", n)
+		expect.Equal(t, riskOf(safety.Figures{Guests: 40, FeltSafe: 40 - n, Opened: n, Stayed: 40, WithUnapproved: n}),
+			"Not every guest felt safe. At least one incident was opened in this period. At least one guest stayed with a host who was not approved.", n)
 	}
-	expect.Equal(t, riskOf(safety.Figures{Guests: 40, FeltSafe: 40, Opened: 12, Hosts: 9, ApprovedHosts: 1}), "About 10 incidents were opened.")
+	expect.Equal(t, riskOf(safety.Figures{Guests: 40, FeltSafe: 40, Opened: 12, Hosts: 9, ApprovedHosts: 1}), "About 10 incidents were opened in this period.")
 	expect.Contains(t, riskOf(safety.Figures{StillOpen: 1, UnreadIncidents: 1}), "is still open. At least one incident is not counted")
 	mostUnsafe := safety.Figures{Guests: 20, FeltSafe: 3}
 	expect.Equal(t, feltSafe(mostUnsafe), report.Suppressed())
@@ -194,10 +192,15 @@ func TestTheBusiestFrontPageIsStillOnePage(t *testing.T) {
 	expect.Contains(t, rowsOf(r, "Next steps")[maxSteps-1], "Not agreed (7 organisations)")
 	expect.Contains(t, sectionOf(r, "Next steps").Paragraphs[0], "has 5 more open pledges.")
 	expect.Contains(t, fmt.Sprint(sectionOf(r, "Other risks")), "At least one person ended a stay with no next home recorded. At")
-	r.Sections, r.Notes = r.Sections[:r.Front], nil
+	r, err := s.read(t).PrintedPaper(t.Context(), PaperPeriod{Months: 3})
+	expect.NoError(t, err)
 	var pdf bytes.Buffer
 	expect.NoError(t, report.WritePDF(&pdf, r))
-	expect.Equal(t, regexp.MustCompile(`/Count \d+`).FindString(pdf.String()), "/Count 1")
+	pages := pdftest.Pages(t, pdf.String())
+	for _, want := range []string{"For a private meeting", "The board is asked to", "7 pledges are overdue", "Key figures"} {
+		expect.Contains(t, pages[0], want)
+	}
+	expect.Contains(t, fmt.Sprint(pages), "The first 6 pledges are shown here")
 }
 
 func TestAPaperCoversOnlyMonthsThatHaveEnded(t *testing.T) {
@@ -293,7 +296,7 @@ func TestAPaperThatMentionsAnIncidentIsForAPrivateMeeting(t *testing.T) {
 		b.safety = &guestSafety{allowed: true, now: f}
 		expect.Equal(t, strings.Contains(fmt.Sprint(requests([]risk{b.safetyRisk()})), "private meeting"), private, f)
 	}
-	earlier := b.safetySection("", safety.Figures{}, safety.Figures{Opened: 1})
+	earlier := safetySection("", safety.Figures{}, safety.Figures{Opened: 1})
 	expect.Contains(t, fmt.Sprint(earlier.Paragraphs), "private meeting")
 }
 

@@ -26,6 +26,9 @@ type period struct {
 
 	lacksAverage bool // for some nights, and the saving is not hidden
 	savingNotes  []string
+
+	ledger report.Ledger // exact
+	phoned report.Cell
 }
 
 // periods is a period with the equally long one before it.
@@ -154,7 +157,7 @@ func (p *Progress) readNights(ctx context.Context, days marketplace.Range, since
 		return out, err
 	}
 	rows, total, _ := ledger.Published()
-	out = period{Range: days, byOrg: map[string]report.Published{}, total: roundMoney(total)}
+	out = period{Range: days, byOrg: map[string]report.Published{}, total: roundMoney(total), ledger: ledger}
 	out.lacksAverage = ledger.Whole.NoAverage > 0 && total.Saving != report.Suppressed()
 	out.savingNotes = ledger.SavingNotes()
 	for _, row := range rows {
@@ -307,8 +310,10 @@ func (b *paper) nightsTopic(chart *report.Chart) topic {
 	}
 	nights.sections = []report.Section{{Heading: "Nights and savings", Paragraphs: basis, Table: t, Chart: chart}}
 	nights.notes = []string{nightsNote, starNote}
-	if b.cost != nil {
+	if b.cost != nil && b.printed {
 		nights.notes = append(nights.notes, costNote)
+	} else if b.cost != nil {
+		nights.notes = append(nights.notes, costNote+" "+nightlyCostNote)
 	}
 	return nights
 }

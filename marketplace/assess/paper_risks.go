@@ -32,7 +32,7 @@ func (r *risk) text() string { return r.topic + ": " + strings.Join(r.facts, " "
 func (b *paper) risks() []risk {
 	all := []risk{
 		b.safetyRisk(), b.bedRisk(), b.supportRisk(), b.silenceRisk(), b.leaversRisk(), b.turnoverRisk(),
-		b.stayRisk(), b.answersRisk(), b.assessmentRisk(), b.planRisk(), b.hiddenSupportRisk(),
+		b.stayRisk(), b.answersRisk(), b.assessmentRisk(), b.planRisk(), b.hiddenRisk(),
 	}
 	return slices.DeleteFunc(all, func(r risk) bool { return len(r.facts) == 0 })
 }
@@ -53,19 +53,19 @@ func (b *paper) safetyRisk() risk {
 		return risk{}
 	}
 	f, r := b.safety.now, risk{topic: "Guest safety" + b.only(b.safety.org), major: true}
+	const followedUp = "every incident has been followed up"
+	if f.StillOpen > 0 {
+		r.add("At least one incident is still open.", followedUp)
+	}
 	if f.FeltSafe < f.Guests && !hidesUnsafe(f) {
 		r.add("Not every guest felt safe.", "every guest who felt unsafe has been supported")
 	}
-	const followedUp = "every incident has been followed up"
 	if f.Opened > 0 {
-		opened := "About " + report.PublishPeople(f.Opened).String() + " incidents were opened."
+		opened := "About " + report.PublishPeople(f.Opened).String() + " incidents were opened in this period."
 		if isSmall(f.Opened) {
-			opened = "At least one incident was opened."
+			opened = "At least one incident was opened in this period."
 		}
 		r.add(opened, followedUp)
-	}
-	if f.StillOpen > 0 {
-		r.add("At least one incident from before this period is still open.", followedUp)
 	}
 	if f.UnreadIncidents > 0 {
 		r.add("At least one incident is not counted, because this paper’s author cannot read it.", followedUp)
@@ -73,11 +73,13 @@ func (b *paper) safetyRisk() risk {
 	if len(r.facts) > 0 {
 		r.ask = meetInPrivate
 	}
-	if f.Hosts > 0 && f.ApprovedHosts == 0 && (b.periods.now.total.Nights != report.Int(0) || b.periods.now.caveats.Unrecorded.Nights > 0) {
-		r.add("No host is recorded as approved.", "hosts are checked before guests stay")
+	if f.WithUnapproved > 0 && !isSmall(f.Stayed) {
+		r.add("At least one guest stayed with a host who was not approved.", hostsChecked)
 	}
 	return r
 }
+
+const hostsChecked = "hosts are checked before guests stay"
 
 func hidesUnsafe(f safety.Figures) bool {
 	return feltSafe(f) == report.Suppressed() && f.Guests-f.FeltSafe <= spanOf(marketplace.FigureWithheld).high

@@ -11,7 +11,7 @@ import (
 
 const safetyHeading = "Guest safety"
 
-const safetyNote = "Numbers of approved hosts and incidents are rounded to the nearest 5, and a star (*) means 1 to 7. " +
+const safetyNote = "Numbers of hosts and incidents are rounded to the nearest 5, and a star (*) means 1 to 7. " +
 	"A guest counts as feeling safe if they answered in the period and never said in it that they felt unsafe. " +
 	"If 1 to 7 guests felt unsafe, the paper gives only a minimum percentage, or a star."
 
@@ -48,7 +48,9 @@ func (p *Progress) readSafety(ctx context.Context, c periods) (s *guestSafety, e
 // safetyTopics returns the topic, unless the source has no safety records.
 func (b *paper) safetyTopics() []topic {
 	s, t := b.safety, topic{name: "guest safety"}
-	recorded := func(f safety.Figures) bool { return f != safety.Figures{Hosts: f.Hosts, Unanswered: f.Unanswered} }
+	recorded := func(f safety.Figures) bool {
+		return f != safety.Figures{Hosts: f.Hosts, Unanswered: f.Unanswered, Stayed: f.Stayed, WithUnapproved: f.WithUnapproved}
+	}
 	switch {
 	case s == nil:
 		return nil
@@ -59,7 +61,10 @@ func (b *paper) safetyTopics() []topic {
 		if s.org != "" {
 			scope = "These figures only cover " + b.Name(s.org) + ". A coordinator can create a paper with figures for every organisation."
 		}
-		t.sections, t.notes = []report.Section{b.safetySection(scope, s.now, s.previous)}, []string{safetyNote}
+		if !b.printed { // without the number of all hosts, it can reassure wrongly
+			scope += " " + b.approvedHostsSentence(s.now.ApprovedHosts)
+		}
+		t.sections, t.notes = []report.Section{safetySection(scope, s.now, s.previous)}, []string{safetyNote}
 	case s.org != "":
 		t.name += " at " + b.Name(s.org)
 	}
@@ -67,18 +72,21 @@ func (b *paper) safetyTopics() []topic {
 }
 
 // safetySection has no number of all hosts, open incidents or guests who answered, so nothing can be subtracted.
-func (p *Progress) safetySection(scope string, now, previous safety.Figures) report.Section {
+func safetySection(scope string, now, previous safety.Figures) report.Section {
 	t := tableOf(report.AlignRight, "Figure", "This period", "Previous period")
 	row := func(label string, cells ...report.Cell) { t.Rows = append(t.Rows, append(textCells(label), cells...)) }
 	row("Incidents opened", report.PublishPeople(now.Opened), report.PublishPeople(previous.Opened))
 	row("Incidents closed", report.PublishPeople(now.Closed), report.PublishPeople(previous.Closed))
 	row("Guests who felt safe", feltSafe(now), feltSafe(previous))
 	paragraphs := []string{
-		scope + " " + p.approvedHostsSentence(now.ApprovedHosts),
+		scope,
 		"Incidents of every type are counted, including problems with the home or money. " +
 			"The figures never include incidents about the person who created this paper, or answers from their own guests.",
 	}
-	if now.Opened+now.Closed+previous.Opened+previous.Closed > 0 {
+	if now.StillOpen > 0 {
+		paragraphs = append(paragraphs, "At least one incident is still open. It may have been opened outside these periods.")
+	}
+	if now.StillOpen+now.Opened+now.Closed+previous.Opened+previous.Closed > 0 {
 		paragraphs = append(paragraphs, meetInPrivate)
 	}
 	if now.Unread+previous.Unread > 0 {

@@ -37,6 +37,8 @@ func TestTheShareIsTrueAndTheSameForEverySmallNumberWhoFeltUnsafe(t *testing.T) 
 		want := shareOf(publishCount(guests), 1)
 		for unsafe := 1; unsafe <= 7; unsafe++ {
 			expect.Equal(t, shareOf(guests, unsafe), want, guests, unsafe)
+			number := (&paper{cover: &Cover{}}).answered(safety.Figures{Guests: guests, FeltSafe: guests - unsafe}).String()
+			expect.Equal(t, number == "*", want == "*", guests, unsafe)
 			var least int
 			if _, err := fmt.Sscanf(want, "%d%% or more", &least); err == nil {
 				expect.AtLeast(t, 100*(guests-unsafe), least*guests)
@@ -48,7 +50,7 @@ func TestTheShareIsTrueAndTheSameForEverySmallNumberWhoFeltUnsafe(t *testing.T) 
 func TestSmallSafetyFiguresAllGiveTheSameSection(t *testing.T) {
 	p := (&source{}).read(t)
 	section := func(f safety.Figures) string {
-		s := p.safetySection("", f, safety.Figures{})
+		s := safetySection(p.approvedHostsSentence(f.ApprovedHosts), f, safety.Figures{})
 		return fmt.Sprint(s.Paragraphs, s.Table.Rows)
 	}
 	with := func(n int) string {

@@ -16,7 +16,7 @@ type weakness struct {
 	share  Share
 }
 
-// weaknesses returns the lowest first, going only by what is printed.
+// weaknesses returns the weakest first, going only by what is printed.
 func (c *Cover) weaknesses() (all []weakness) {
 	for _, org := range c.Orgs {
 		for _, step := range CoverSteps {
@@ -29,11 +29,18 @@ func (c *Cover) weaknesses() (all []weakness) {
 			}
 		}
 	}
-	slices.SortStableFunc(all, lowerFirst)
+	slices.SortStableFunc(all, c.weakerFirst)
 	return all
 }
 
-func lowerFirst(x, y weakness) int { return cmp.Compare(x.share.atMost(), y.share.atMost()) }
+func (c *Cover) weakerFirst(x, y weakness) int {
+	return cmp.Or(c.lowSteps(y.org)-c.lowSteps(x.org), cmp.Compare(x.share.atMost(), y.share.atMost()))
+}
+
+// lowSteps counts the steps on which an organisation's support is low, or may be.
+func (c *Cover) lowSteps(org string) int {
+	return len(slices.DeleteFunc(slices.Clone(CoverSteps), func(step Choice) bool { return !c.Share(org, step.Key).isRisk() }))
+}
 
 // orgsWith returns the organisations that have any such share, by name.
 func (c *Cover) orgsWith(is func(Share) bool) []string {
@@ -42,32 +49,37 @@ func (c *Cover) orgsWith(is func(Share) bool) []string {
 	})
 }
 
-// supportRisk names every organisation whose support is low, or may be.
+// supportRisk has the same words for every organisation, because a share that only may be low can be the lowest.
 func (b *paper) supportRisk() risk {
-	all, low := b.cover.orgsWith(Share.isRisk), b.cover.orgsWith(Share.isLow)
-	unsure := slices.DeleteFunc(slices.Clone(all), func(org string) bool { return slices.Contains(low, org) })
-	r := risk{topic: "Support", major: true, subject: "support for arrivals"}
-	if len(low) > 0 {
-		r.facts = append(r.facts, "Recorded support is low at "+b.allNames(low)+".")
-	}
-	if len(unsure) > 0 {
-		r.facts = append(r.facts, "Recorded support may be low at "+b.allNames(unsure)+".")
-	}
-	return r
-}
-
-// hiddenSupportRisk stops a star being read as good news. It does not depend on what the star hides.
-func (b *paper) hiddenSupportRisk() risk {
-	if isSmall(b.arrivals()) {
-		return risk{topic: "Not known", facts: []string{"So few people arrived that some risks cannot be shown without " +
-			"identifying someone. Ask the scheme’s lead about beds, right to rent checks and support."}}
-	}
-	orgs := b.cover.orgsWith(func(s Share) bool { return isSmall(s.due) })
+	orgs := b.cover.orgsWith(Share.isRisk)
 	if len(orgs) == 0 {
 		return risk{}
 	}
-	return risk{topic: "Not known", facts: []string{"There are too few people to show some support at " + b.someNames(orgs) +
-		", so it could be low."}}
+	slices.SortStableFunc(orgs, func(x, y string) int { return b.cover.lowSteps(y) - b.cover.lowSteps(x) })
+	var names []string
+	for _, org := range orgs {
+		names = append(names, b.Name(org)+" ("+plural.Of(b.cover.lowSteps(org), "step")+")")
+	}
+	fact := "Recorded support is low, or may be, at " + plural.And(names) + "."
+	return risk{topic: "Support", facts: []string{fact}, major: true, subject: "support for arrivals"}
+}
+
+// hiddenRisk stops a star, or silence, being read as good news. It does not depend on what is hidden.
+func (b *paper) hiddenRisk() risk {
+	r := risk{topic: "Not known"}
+	if isSmall(b.arrivals()) {
+		r.facts = append(r.facts, "So few people arrived that some risks cannot be shown without "+
+			"identifying someone. Ask the scheme’s lead about beds, right to rent checks and support.")
+	} else if orgs := b.cover.orgsWith(func(s Share) bool { return isSmall(s.due) }); len(orgs) > 0 {
+		r.facts = append(r.facts, "There are too few people to show some support at "+b.someNames(orgs)+", so it could be low.")
+	}
+	if s := b.safety; s != nil && isSmall(s.now.Stayed) {
+		r.add("There were too few guests"+b.only(s.org)+" to say whether every host was approved.", hostsChecked)
+	}
+	if b.cover.hasUnknown() {
+		r.facts = append(r.facts, unknownPickups)
+	}
+	return r
 }
 
 // weakestSections gives each organisation's weakest support before any organisation's second weakest.
@@ -85,7 +97,7 @@ func (b *paper) weakestSections() []report.Section {
 		return nil
 	}
 	shown := all[:min(len(all), maxRows)]
-	slices.SortStableFunc(shown, lowerFirst)
+	slices.SortStableFunc(shown, b.cover.weakerFirst)
 	t := tableOf(report.AlignLeft, "Support", "Where", "Arranged for")
 	t.Shares = []float64{1.1, 1.2, 1}
 	for _, w := range shown {

@@ -21,11 +21,23 @@ func TestRisksNameEveryTrustWithPoorSupport(t *testing.T) {
 	s.supported("D", 16, 20)
 	s.supported("E", 0, 7)
 	r := s.paper(t, 3)
-	expect.Contains(t, opening(r), "Recorded support is low at B and C. Recorded support may be low at A.")
+	expect.Contains(t, opening(r), "Recorded support is low, or may be, at A (1 step), B (1 step) and C (1 step).")
 	expect.Equal(t, rowsOf(r, weakestHeading), []string{
 		"[Airport pickup C Fewer than 8 of about 25]", "[Airport pickup B 50%]", "[Airport pickup A Fewer than 8 of about 10]",
 	})
 	expect.Contains(t, sectionOf(r, "Other risks").Paragraphs[0], "at E, so it could be low")
+}
+
+func TestTheTrustWithMostLowStepsComesFirst(t *testing.T) {
+	var s source
+	s.supported("A", 8, 11)
+	s.supported("B", 1, 10)
+	noInduction := missed
+	noInduction.Key = "induction"
+	s.add(10, "B", 1, 10, noInduction)
+	r := s.paper(t, 3)
+	expect.Contains(t, opening(r), "at B (2 steps) and A (1 step).")
+	expect.Equal(t, rowsOf(r, weakestHeading)[2], "[Airport pickup A 70%]")
 }
 
 func TestTheScreenAndThePaperAgreeOnWhatIsLow(t *testing.T) {

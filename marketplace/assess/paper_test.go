@@ -124,7 +124,7 @@ func TestTiedTrustsAreTreatedAlike(t *testing.T) {
 	s.leavers("B", 2026, 20, 10)
 	s.leavers("C", 2026, 20, 10)
 	r := s.paper(t, 3)
-	for _, want := range []string{"low at A, B and C.", "at B was 20%", "at C was 20%", "at 1 other organisation."} {
+	for _, want := range []string{"at A (1 step), B (1 step) and C (1 step).", "at B was 20%", "at C was 20%", "at 1 other organisation."} {
 		expect.Contains(t, opening(r), want)
 	}
 	expect.Contains(t, sectionOf(r, "Workforce").Paragraphs[0], "20% (B, 2026; C, 2026)")

@@ -13,6 +13,7 @@ import (
 type Share struct {
 	due, received int
 	optional      bool // for somebody, who is not counted
+	unknown       bool // for somebody, so nobody is counted
 }
 
 // Percent returns the share to the nearest 10%. It is not shown if nobody was due, or either count is small.
@@ -43,6 +44,8 @@ func (s Share) FewOf() int {
 func (s Share) Cell() report.Cell {
 	percent, orMore, shown := s.Percent()
 	switch {
+	case s.unknown:
+		return report.Text(report.NotKnown)
 	case s.due == 0 && s.optional:
 		return notTracked
 	case s.due == 0:

@@ -119,7 +119,7 @@ func (s *source) HelpPairings(context.Context, bool) (all []helpcount.Pairing, _
 
 func (s *source) Nights(_ context.Context, f marketplace.NightsFilter) (rows []marketplace.NightsRow, _ error) {
 	for _, g := range s.landed(f.From, f.To) {
-		if f.By == 0 {
+		if f.By == 0 || f.By == marketplace.BySupply {
 			g.org = ""
 		}
 		if f.By == marketplace.ByMonth {
@@ -128,9 +128,10 @@ func (s *source) Nights(_ context.Context, f marketplace.NightsFilter) (rows []m
 		}
 		i := slices.IndexFunc(rows, func(r marketplace.NightsRow) bool { return r.GuestOrg == g.org })
 		if i < 0 {
-			i, rows = len(rows), append(rows, marketplace.NightsRow{GuestOrg: g.org})
+			i, rows = len(rows), append(rows, marketplace.NightsRow{GuestOrg: g.org, Supply: "home"})
 		}
 		r := &rows[i]
+		r.Hosts++
 		r.Rent += marketplace.Pence(1000 * g.nights)
 		if g.lands < s.firstCap {
 			r.NoAverage += g.nights

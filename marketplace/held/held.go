@@ -47,8 +47,9 @@ type Record struct {
 	// Incidents involve the person. They are for the user to review, and are never written to the file.
 	Incidents []safety.Incident `json:"-"`
 
-	system string
-	byHost bool // the user is or was the person's host, or has been asked to be
+	system   string
+	practice bool
+	byHost   bool // the user is or was the person's host, or has been asked to be
 
 	own, usesSettle bool // the member is the user; the member has a computer
 }
@@ -89,7 +90,7 @@ func Read(ctx context.Context, src Source, ref *assets.Reference, id marketplace
 	if err != nil {
 		return nil, err
 	}
-	g := gatherer{Record: &Record{system: report.SystemOf(me)}, ref: ref, members: members, device: me.Device, listed: map[Item]bool{}}
+	g := gatherer{Record: &Record{system: report.SystemOf(me), practice: me.Rehearsal}, ref: ref, members: members, device: me.Device, listed: map[Item]bool{}}
 	if err := src.WithView(ctx, func(v marketplace.View) error { return g.readRecords(v, id) }); err != nil {
 		return nil, err
 	}
@@ -342,7 +343,7 @@ func (r *Record) Writer(path string) func(io.Writer) error {
 }
 
 func (r *Record) report() report.Report {
-	doc := report.Report{Title: "Information Settle holds about you", Subtitle: r.Name, System: r.system, Made: r.Made, Notes: []string{
+	doc := report.Report{Title: "Information Settle holds about you", Subtitle: r.Name, System: r.system, Practice: r.practice, Made: r.Made, Notes: []string{
 		"Your employer uses Settle to arrange your first room and help you settle in. " +
 			"Your details come from you, your employer or your recruitment agency.",
 		"Your recruitment leads and the coordinators can see your details. " +

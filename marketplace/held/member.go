@@ -56,7 +56,7 @@ func ReadMember(ctx context.Context, src MemberSource, ref *assets.Reference, pe
 		return nil, err
 	}
 	g := &memberGatherer{ctx: series.Begin(ctx), src: src} // each stay needs its room
-	g.gatherer = gatherer{Record: &Record{system: report.SystemOf(me), Member: person}, ref: ref, members: members, listed: map[Item]bool{}}
+	g.gatherer = gatherer{Record: &Record{system: report.SystemOf(me), practice: me.Rehearsal, Member: person}, ref: ref, members: members, listed: map[Item]bool{}}
 	inView := func(read func(marketplace.View) error) func() error {
 		return func() error { return src.WithView(ctx, read) }
 	}

@@ -25,12 +25,31 @@ func withFront(points int) report.Report {
 	}}
 }
 
-func TestTheFrontPageIsOnePageUnlessItWouldBeTooSmallToRead(t *testing.T) {
-	for points, frontPages := range map[int]int{1: 1, 44: 1, 60: 2} {
+func TestAFullFrontPageContinuesInsteadOfShrinking(t *testing.T) {
+	for points, frontPages := range map[int]int{1: 1, 30: 1, 44: 2, 60: 2} {
 		_, drawn := pages(t, withFront(points))
-		expect.Len(t, drawn, frontPages+1, points)
+		expect.Len(t, drawn, 2, points)
 		expect.Equal(t, bytes.Contains(drawn[frontPages-1], drawnText("Meet every flight")), true, points)
-		expect.Equal(t, bytes.Contains(drawn[frontPages], drawnText("Details")), true, points)
+		expect.Equal(t, bytes.Contains(drawn[1], drawnText("Details")), true, points)
+	}
+}
+
+func TestEveryPageOfAPracticeDocumentSaysThatItIsMadeUp(t *testing.T) {
+	for _, handout := range []float64{0, 12} {
+		for _, practice := range []bool{true, false} {
+			r := withFront(60)
+			r.Handout, r.Practice = handout, practice
+			_, drawn := pages(t, r)
+			expect.AtLeast(t, len(drawn), 2)
+			for _, page := range drawn {
+				expect.Equal(t, bytes.Contains(page, drawnText("made up")), practice)
+			}
+			var html, csv strings.Builder
+			expect.NoError(t, report.WriteHTML(&html, r))
+			expect.Equal(t, strings.Contains(html.String(), "made up</b>"), practice)
+			expect.NoError(t, report.WriteCSV(&csv, r, report.CSV{}))
+			expect.Lacks(t, csv.String(), "made up")
+		}
 	}
 }
 

@@ -17,7 +17,7 @@ var handoutSource string
 var handoutTemplate = template.Must(template.New("handout").Funcs(template.FuncMap{
 	"inOrder": written.InOrder, "byline": Report.byline, "direction": direction, "numbersInOrder": numbersInOrder,
 	"runs": runs, "source": pictureSource, "href": href, "parts": partsOf, "bands": bandsOf, "dial": Call.link,
-	"street": streetSVG,
+	"street": streetSVG, "practice": func() string { return PracticeMark },
 }).Parse(handoutSource))
 
 // direction returns the dir attribute of a paragraph. "auto" goes by the first letter, which is wrong for Arabic that
@@ -47,7 +47,7 @@ const (
 func (p *pdf) handout() {
 	r, size := p.report, p.report.Handout
 	line := size * leading
-	p.SetHeaderFunc(nil)
+	p.SetHeaderFunc(p.marks)
 	p.SetFooterFunc(func() {
 		p.SetXY(pageMargin, -pageMargin)
 		p.font("", size, colourBlack)

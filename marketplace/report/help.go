@@ -111,6 +111,7 @@ func (h Help) FileName() string { return h.Scope.fileName("help", "volunteers") 
 func (h Help) Table() *Table {
 	const unknown = "Not recorded"
 	l := h.Scope
+	l.By &^= marketplace.BySupply // help has no room
 	l.Group = func(code string) string {
 		if code == "" {
 			return unknown

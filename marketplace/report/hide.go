@@ -81,7 +81,8 @@ func (h hiding) safe(rows []Count, wholeNights int64, measure func(Count) (int, 
 }
 
 // peoplePinned reports whether the rounded counts would reveal that every hidden row has one person, or that each has
-// the maximum for a small row. Each rounded count covers five values.
+// the maximum for a small row. Each rounded count covers five values. If the total is too low even for one person in
+// each, people must be in several rows, and subtracting says nothing.
 func (h hiding) peoplePinned(rows []Count) bool {
 	const off = roundTo / 2
 	count := 0
@@ -94,7 +95,7 @@ func (h hiding) peoplePinned(rows []Count) bool {
 			low, high = low-rounded(c.People)-off, high-rounded(c.People)+off
 		}
 	}
-	return count > 0 && (high <= count || low >= (smallest-1)*count)
+	return count > 0 && (high == count || low >= (smallest-1)*count)
 }
 
 // moneyPinned reports whether the total of an amount would give away that each

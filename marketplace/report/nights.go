@@ -26,6 +26,9 @@ type Ledger struct {
 	Rehearsal         bool
 	Caveats           Caveats
 	UnrecordedByMonth map[marketplace.Date]int // only an internal report shows these
+
+	SeveralTrusts bool                    // so the report says that it covers them all
+	Supply        []marketplace.NightsRow // the same nights, grouped only by supply
 }
 
 // NightsRow is a row of the ledger as it may leave the machine.
@@ -52,6 +55,11 @@ func (l Ledger) Published() (rows []NightsRow, total Published, suppressed int) 
 	}
 	if total.Nights == Suppressed() && l.showsTotalAlone() {
 		total.Nights = Int(int64(l.Whole.Nights))
+		if only, ok := onlyKind(l.Rows); ok && l.By == marketplace.BySupply {
+			row := total
+			row.Planned = Suppressed()
+			return []NightsRow{{only, row}}, total, suppressed
+		}
 		if l.By != 0 { // even a row of stars would say whose nights these are, or when
 			return nil, total, len(l.Rows)
 		}
@@ -175,7 +183,7 @@ func Nights(l Ledger) Report {
 			"No saving is counted for an imported stay if Settle has no average for its place and time.",
 	}
 	r.Sections = []Section{{Table: t, Paragraphs: l.SavingNotes()}}
-	for _, words := range []string{l.Caveats.Uncounted(l.Internal), l.Caveats.Assumed(l.Internal), l.Late()} {
+	for _, words := range []string{l.staffHomesSentence(), l.Caveats.Uncounted(l.Internal), l.Caveats.Assumed(l.Internal), l.Late()} {
 		if words != "" {
 			r.Sections[0].Paragraphs = append(r.Sections[0].Paragraphs, words)
 		}
@@ -215,7 +223,7 @@ func (l Ledger) monthChart(rows []NightsRow) *Chart {
 // titled returns an empty report that says whose figures these are.
 func (l Ledger) titled(title, subtitle string) Report {
 	system := SystemOf(marketplace.Me{System: l.System, Rehearsal: l.Rehearsal})
-	return Report{Title: title, Subtitle: subtitle, System: system, Made: l.Made.In(marketplace.London), Internal: l.Internal}
+	return Report{Title: title, Subtitle: subtitle, System: system, Made: l.Made.In(marketplace.London), Internal: l.Internal, Practice: l.Rehearsal}
 }
 
 func figures(p Published) []Cell { return []Cell{p.Nights, p.Planned, p.People, p.Rent, p.Saving} }
@@ -231,6 +239,7 @@ func (l Ledger) columns(hosts string) []Column {
 		{marketplace.ByGuestOrg, "Guest organisation"},
 		{marketplace.ByArea, "Rental area"},
 		{marketplace.ByGroup, "Staff group"},
+		{marketplace.BySupply, "Type of room"},
 	} {
 		if l.By&c.by != 0 {
 			out = append(out, Column{Title: c.title})
@@ -256,6 +265,9 @@ func (l Ledger) keys(r marketplace.NightsRow) []Cell {
 	if l.By&marketplace.ByGroup != 0 {
 		out = append(out, Text(l.Group(r.Group)))
 	}
+	if l.By&marketplace.BySupply != 0 {
+		out = append(out, Text(SupplyLabel(r.Supply)))
+	}
 	return out
 }
 
@@ -265,6 +277,8 @@ func (l Ledger) scope(hosts string) (words string) {
 	}
 	if l.GuestOrg != "" {
 		words += ", guests from " + l.Org(l.GuestOrg)
+	} else if l.SeveralTrusts {
+		words += ", guests from all trusts"
 	}
 	return words
 }

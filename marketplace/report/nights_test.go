@@ -152,3 +152,9 @@ func TestASmallSchemeCanShareItsTotalOfNights(t *testing.T) {
 		})
 	}
 }
+
+func TestStaysThatCrossMonthsDoNotHideTheTotalOfPeople(t *testing.T) {
+	busy, quiet := report.Count{People: 30, Nights: 600}, report.Count{People: 9, Nights: 90}
+	_, total, _ := report.Publish([]report.Count{busy, busy, quiet, {People: 1, Nights: 10}}, report.Count{People: 40, Nights: 1300})
+	expect.Equal(t, total.People, report.Int(40))
+}

@@ -37,23 +37,19 @@ func WritePDF(w io.Writer, r Report) error {
 		r = r.withTexts(font.simplify)
 	}
 	r = font.fit(r)
-	p, orientation := newPDF(r, font, "P"), "P"
+	p := newPDF(r, font, "P")
 	if p.widest() > p.width() {
-		p, orientation = newPDF(r, font, "L"), "L"
+		p = newPDF(r, font, "L")
 	}
-	switch {
-	case r.Handout > 0:
+	if r.Handout > 0 {
 		p.handout()
-	case r.Front > 0:
-		p.AddPage()
-		p.frontPage(newPDF(r, font, orientation))
-		if len(r.rest()) > 0 {
-			p.AddPage()
-		}
-		p.remainder()
-	default:
+	} else {
 		p.AddPage()
 		p.opening()
+		p.crowded = p.PageNo() > 1
+		if r.Front > 0 && len(r.rest()) > 0 && !p.crowded {
+			p.AddPage()
+		}
 		p.remainder()
 	}
 	if err := p.Error(); err != nil {
@@ -68,10 +64,10 @@ type pdf struct {
 	*fpdf.Fpdf
 	report Report
 	again  func()  // repeats the table's headings after a page break
-	scale  float64 // above 0 while a front page is fitted to one page
 	column float64 // above 0 while only this part of the width is used
 
-	pictures int // so far
+	pictures int  // so far
+	crowded  bool // the front page ran over, so long tables may be split to save a page
 }
 
 // newPDF returns an empty document, portrait (P) or landscape (L).
@@ -139,13 +135,34 @@ func (p *pdf) remainder() {
 	}
 }
 
+// marks says in the top margin whether the report is made up, or private.
+func (p *pdf) marks() {
+	const top, height = 6.0, 6.0
+	p.SetXY(pageMargin, top)
+	if p.report.Practice {
+		p.font("B", max(bodySize, p.report.Handout), colourText)
+		p.fill(tints[Amber])
+		p.CellFormat(p.GetStringWidth(PracticeMark)+2*cellPad, height, PracticeMark, "", 0, "C", true, 0, "")
+		p.SetX(p.GetX() + 2*cellPad)
+	}
+	if p.report.Private {
+		p.font("B", bodySize, colourQuiet)
+		p.CellFormat(0, height, privateMark, "", 0, "L", false, 0, "")
+	}
+	p.SetXY(pageMargin, pageMargin)
+}
+
 // head writes the mark of an internal report, and the title from the second
 // page on.
 func (p *pdf) head() {
 	y := pageMargin
+	p.marks()
 	if p.report.Internal {
+		if p.report.Practice || p.report.Private {
+			y += 7
+		}
+		p.SetXY(pageMargin, y-9)
 		y += 2
-		p.SetXY(pageMargin, 6)
 		p.font("B", 10, colourRed)
 		p.draw(colourRed)
 		p.SetLineWidth(0.4)
@@ -207,7 +224,7 @@ func (p *pdf) prose(s, style string, size, height float64, colour string) {
 // whether it did.
 func (p *pdf) room(height float64) bool {
 	_, page := p.GetPageSize()
-	if p.scale > 0 || p.GetY()+height <= page-footHeight {
+	if p.column > 0 || p.GetY()+height <= page-footHeight {
 		return false
 	}
 	p.AddPage()
@@ -220,5 +237,5 @@ func (p *pdf) room(height float64) bool {
 // width returns the page width between the margins.
 func (p *pdf) width() float64 {
 	w, _ := p.GetPageSize()
-	return (w - 2*pageMargin) * cmp.Or(p.column, 1) / cmp.Or(p.scale, 1)
+	return (w - 2*pageMargin) * cmp.Or(p.column, 1)
 }

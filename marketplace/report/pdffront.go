@@ -2,57 +2,21 @@ package report
 
 import (
 	"slices"
-	"sort"
-	"strings"
+	"strconv"
 )
 
 // Parts of the front page's width, for two sections that are side by side.
 const mainColumn, sideColumn = 0.66, 0.31
 
-// leastPercent is how far a front page may shrink and still be easy to read.
-const leastPercent = 80
-
-// frontPage writes the title and the front sections on one page, in smaller type if they need it. If even that is not
-// enough, the last sections open the next page. It measures them in trial, an empty document.
-func (p *pdf) frontPage(trial *pdf) {
-	trial.AddPage()
-	for ; trial.report.Front > 0; trial.report.Front-- {
-		if percent := trial.percentToFit(p.GetY()); percent > 0 {
-			p.report.Front, p.scale = trial.report.Front, percent/100
-			p.TransformBegin()
-			p.TransformScaleXY(percent, pageMargin, p.GetY())
-			p.opening()
-			p.TransformEnd()
-			p.scale = 0
-			return
-		}
-	}
-	p.opening()
-}
-
-// percentToFit returns the largest size at which the opening fits below top, or zero.
-func (p *pdf) percentToFit(top float64) float64 {
-	const step = 2
-	_, page := p.GetPageSize()
-	fitting := sort.Search((100-leastPercent)/step+1, func(i int) (tooLarge bool) {
-		p.scale = float64(leastPercent+i*step) / 100
-		p.SetY(pageMargin)
-		p.opening()
-		return top+(p.GetY()-pageMargin)*p.scale > page-footHeight
-	})
-	if fitting == 0 {
-		return 0
-	}
-	return float64(leastPercent + (fitting-1)*step)
-}
-
-// frontSections only uses panels and columns while the sections fit one page, because those cannot continue on the next.
+// frontSections continues on the next page instead of shrinking the type. Columns cannot, so they must be short.
 func (p *pdf) frontSections(all []Section) {
 	for i := 0; i < len(all); i++ {
-		switch fits := p.scale > 0; {
-		case fits && all[i].Lead:
+		switch {
+		case all[i].Layout == Glance:
+			p.tiles(all[i])
+		case all[i].Lead:
 			p.leadPanel(all[i])
-		case fits && i+1 < len(all) && all[i+1].Beside:
+		case i+1 < len(all) && all[i+1].Beside && p.columnsHeight(all[i], all[i+1]) < mostTogether:
 			p.sideBySide(all[i], all[i+1])
 			i++
 		default:
@@ -63,11 +27,52 @@ func (p *pdf) frontSections(all []Section) {
 
 func (p *pdf) frontSection(s Section) {
 	p.SetY(p.GetY() - 1.5) // closer together than later sections
-	p.heading(s.Heading, 0)
+	p.heading(s.Heading, lineHeight)
+	p.section(s)
+	const labelWidth = 32.0
+	columns := []Column{{}, {}}
+	for _, r := range s.Rows {
+		p.row(columns, []Cell{Text(r.Label), Text(r.Value)}, []float64{labelWidth, p.width() - labelWidth}, bodySize, rowLabelled)
+	}
+}
+
+// tiles writes large figures side by side.
+func (p *pdf) tiles(s Section) {
+	const gap, size, height = 4.0, 18.0, 9.0
+	top, step := p.GetY()+gap, (p.width()+gap)/float64(max(1, len(s.Rows)))
+	bottom := top
+	for i, r := range s.Rows {
+		x := pageMargin + float64(i)*step
+		p.fill(colourBlue)
+		p.Rect(x, top, step-gap, 1, "F")
+		p.SetXY(x, top+2)
+		write := func(text string, height float64) {
+			for _, l := range p.wrap(text, step-gap) {
+				p.CellFormat(step-gap, height, l, "", 2, "L", false, 0, "")
+			}
+		}
+		p.font("B", size, colourText)
+		write(r.Value, height)
+		p.font("", bodySize, colourText)
+		write(r.Label, lineHeight)
+		bottom = max(bottom, p.GetY())
+	}
+	p.SetY(bottom + 1)
 	p.section(s)
 }
 
+func (p *pdf) columnsHeight(main, side Section) float64 {
+	const heading, chart = 10.0, 50.0
+	p.column = mainColumn
+	height := p.sectionHeight(main)
+	p.column = sideColumn
+	height = max(height, p.sectionHeight(side), chart)
+	p.column = 0
+	return heading + height
+}
+
 func (p *pdf) sideBySide(main, side Section) {
+	p.room(p.columnsHeight(main, side))
 	top, offset := p.GetY(), p.width()*(1-sideColumn)
 	p.column = mainColumn
 	p.frontSection(main)
@@ -83,41 +88,32 @@ func (p *pdf) sideBySide(main, side Section) {
 	p.SetY(max(bottom, p.GetY()))
 }
 
-// leadPanel writes a list on a tint. Any label before an item's colon is bold, in a column of its own.
+// leadPanel writes a numbered list on a tint.
 func (p *pdf) leadPanel(s Section) {
-	const pad, edge, labelWidth, size, gap = 4.0, 1.0, 28.0, bodySize + 1, 1.4
-	band := func(height float64) (top float64) {
+	const pad, edge, indent, gap = 5.0, 1.4, 5.0, 2.5
+	band := func(height float64) (baseline float64) {
 		const overlap = 0.3 // or viewers show a seam
-		top = p.GetY()
+		p.room(height)
+		top := p.GetY()
 		p.fill(colourPage)
 		p.Rect(pageMargin, top, p.width(), height+overlap, "F")
-		p.fill(colourText)
+		p.fill(colourBlue)
 		p.Rect(pageMargin, top, edge, height+overlap, "F")
 		p.SetY(top + height)
-		return top
+		return top + 0.75*height
 	}
-	write := func(x, top float64, lines []string) {
-		for i, l := range lines {
-			p.Text(pageMargin+pad+x, top+(float64(i)+0.75)*lineHeight, l)
-		}
-	}
-	p.Ln(3)
-	top := band(pad + lineHeight + gap)
+	p.Ln(gap)
 	p.font("B", 13, colourText)
-	write(0, top+pad-1, []string{s.Heading})
-	for _, item := range s.Paragraphs {
-		label, text, labelled := strings.Cut(item, ": ")
-		if !labelled {
-			label, text = "", item
+	p.Text(pageMargin+pad, band(2*lineHeight), s.Heading)
+	p.font("", bodySize, colourText)
+	for i, item := range s.Paragraphs {
+		for j, l := range p.wrap(item, p.width()-indent-2*pad) {
+			baseline := band(lineHeight)
+			if j == 0 {
+				p.Text(pageMargin+pad, baseline, strconv.Itoa(i+1)+".")
+			}
+			p.Text(pageMargin+pad+indent, baseline, l)
 		}
-		p.font("B", size, colourText)
-		labels := p.wrap(label, labelWidth-cellPad)
-		p.font("", size, colourText)
-		lines := p.wrap(text, p.width()-labelWidth-2*pad)
-		top = band(float64(max(len(labels), len(lines)))*lineHeight + gap)
-		write(labelWidth, top, lines)
-		p.font("B", size, colourText)
-		write(0, top, labels)
 	}
 	band(gap)
 	p.Ln(1)
@@ -126,7 +122,7 @@ func (p *pdf) leadPanel(s Section) {
 // uprightChart draws a few bars side by side, for a narrow column. The section's heading is its title.
 func (p *pdf) uprightChart(c Chart) {
 	const labelSize, labelHeight = 8.0, 3.6
-	tallest := 42.0
+	tallest := 30.0
 	if slices.ContainsFunc(c.Bars, func(b Bar) bool { return b.Unrecorded > 0 }) { // the key and second figures take 2 lines
 		p.font("", labelSize, colourQuiet)
 		p.CellFormat(p.width(), labelHeight, "Lighter bars are not recorded yet.", "", 1, "L", false, 0, "")

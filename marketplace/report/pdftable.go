@@ -105,36 +105,56 @@ func (p *pdf) sharedWidths(shares []float64) (widths []float64) {
 	return widths
 }
 
+// mostTogether is the height of the tallest section that is kept on one page.
+const mostTogether = 170.0
+
 // keptTogether returns how much of a section must follow its heading on the same page.
 func (p *pdf) keptTogether(s Section) float64 {
-	const least, most, headings = 30.0, 170.0, 3*lineHeight + 2*cellPad
-	if s.Table == nil || s.Table.Shares == nil {
-		return least
+	const least = 30.0
+	if s.Table != nil && s.Table.Shares != nil {
+		switch height := p.sectionHeight(s); {
+		case p.crowded:
+			return min(height, mostTogether/2)
+		case height <= mostTogether:
+			return max(least, height)
+		}
+	}
+	return least
+}
+
+// sectionHeight measures a section's paragraphs and table.
+func (p *pdf) sectionHeight(s Section) (height float64) {
+	p.font("", bodySize, colourText)
+	for _, text := range s.Paragraphs {
+		height += float64(len(p.wrap(text, p.width())))*lineHeight + 1.5
+	}
+	if s.Table == nil {
+		return height
 	}
 	widths, size := p.layout(s.Table)
-	p.font("", size, colourText)
-	height := headings + float64(len(s.Paragraphs))*lineHeight
-	for _, row := range s.Table.all() {
+	p.font("B", size, colourText)
+	for _, row := range append([][]Cell{s.Table.headings()}, s.Table.all()...) {
 		lines := 1
 		for i, c := range row {
 			lines = max(lines, len(p.wrap(c.String(), widths[i]-2*cellPad)))
 		}
 		height += float64(lines)*lineHeight + 2*p.rowPad()
+		p.font("", size, colourText)
 	}
-	if height > most {
-		return least
+	return height
+}
+
+func (t *Table) headings() (row []Cell) {
+	for _, c := range t.Columns {
+		row = append(row, Text(c.heading()))
 	}
-	return max(least, height)
+	return row
 }
 
 // table writes a table over as many pages as it needs.
 func (p *pdf) table(t *Table) {
 	widths, size := p.layout(t)
-	headings := make([]Cell, len(t.Columns))
-	for i, c := range t.Columns {
-		headings[i] = Text(c.heading())
-	}
-	head := func() { p.row(t.Columns, headings, widths, size, rowHead) }
+	head := func() { p.row(t.Columns, t.headings(), widths, size, rowHead) }
 	if t.Caption != "" {
 		p.room(25)
 		p.prose(t.Caption, "B", bodySize, lineHeight+0.6, colourText)
@@ -167,17 +187,22 @@ const (
 	rowBody rowLook = iota
 	rowHead
 	rowTotal
+	rowLabelled // only its first cell is bold
 )
 
 // row writes one row, its cells wrapped, on one page.
 func (p *pdf) row(cols []Column, row []Cell, widths []float64, size float64, look rowLook) {
-	style := ""
-	if look != rowBody {
-		style = "B"
+	fontOf := func(column int) {
+		switch {
+		case column == 0 && look != rowBody:
+			p.font("B", size, colourText)
+		case column == 0, column == 1 && look == rowLabelled:
+			p.font("", size, colourText)
+		}
 	}
-	p.font(style, size, colourText)
 	cells, most := make([][]string, len(row)), 1
 	for i, c := range row {
+		fontOf(i)
 		cells[i] = p.wrap(c.String(), widths[i]-2*cellPad)
 		if len(cells[i]) > maxCellLines {
 			cells[i] = append(cells[i][:maxCellLines-1], "…")
@@ -188,7 +213,6 @@ func (p *pdf) row(cols []Column, row []Cell, widths []float64, size float64, loo
 	if look != rowHead {
 		p.room(height)
 	}
-	p.font(style, size, colourText)
 	x, y, total := pageMargin, p.GetY(), sumOf(widths)
 	if look == rowHead {
 		p.fill(colourPage)
@@ -199,6 +223,7 @@ func (p *pdf) row(cols []Column, row []Cell, widths []float64, size float64, loo
 			p.fill(tint)
 			p.Rect(x+tintGap, y+tintGap, w-2*tintGap, height-2*tintGap, "F")
 		}
+		fontOf(i)
 		side := "L"
 		if cols[i].Align == AlignRight {
 			side = "R"
@@ -211,7 +236,7 @@ func (p *pdf) row(cols []Column, row []Cell, widths []float64, size float64, loo
 	}
 	p.SetLineWidth(0.2)
 	p.draw(colourLine)
-	if look != rowBody {
+	if look == rowHead || look == rowTotal {
 		p.SetLineWidth(0.4)
 		p.draw(colourText)
 	}

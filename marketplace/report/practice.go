@@ -2,6 +2,11 @@ package report
 
 import "settle.example/settle/marketplace"
 
+// PracticeMark is on every page of a practice system's PDFs and web pages, which can name real trusts.
+const PracticeMark = "Practice: everything here is made up"
+
+const privateMark = "For a private meeting"
+
 // SystemOf returns the system's name for [Report.System]. It says if the system is for practice.
 func SystemOf(me marketplace.Me) string {
 	if me.Rehearsal {
@@ -12,7 +17,7 @@ func SystemOf(me marketplace.Me) string {
 
 // MadeBy names the user's system. A practice document also says so in its title, so that nobody signs it or acts on it.
 func (r Report) MadeBy(me marketplace.Me) Report {
-	r.System = SystemOf(me)
+	r.System, r.Practice = SystemOf(me), me.Rehearsal
 	if me.Rehearsal {
 		r.Title = "[Practice] " + r.Title
 	}

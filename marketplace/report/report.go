@@ -46,6 +46,9 @@ type Report struct {
 	Front int
 	// From names the sender of a handout, and gives it a banner and colour. Other handouts are black on white.
 	From string
+
+	Practice bool // a PDF or web page carries [PracticeMark]
+	Private  bool // a PDF or web page says that it is for a private meeting
 }
 
 // Section is one part of a report. A part may be missing.
@@ -65,7 +68,8 @@ type Section struct {
 	Listed  bool     // has no effect
 	Buttons []Button // in a handout's web page: shown after the paragraphs
 
-	// The rest are for handouts. On a front page, Lead puts a list in a panel, and Beside makes a narrow second column.
+	// The rest are for handouts. On a front page, Lead numbers a list in a panel, and Beside makes a narrow second column.
+	// Its PDF and web page also show Rows, which are large figures above their labels in a [Glance].
 	Layout  Layout // of a section that is not minor
 	Summary string // says what is inside a [Folded] section
 	Tone    Tone   // of a card or panel: Red for safety, Amber for something to do, Green for the main button

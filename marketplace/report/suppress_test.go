@@ -287,7 +287,13 @@ func TestNothingWithheldCanBeSubtracted(t *testing.T) {
 				l, h := span(t, p.People, rowHasPeople(t, p))
 				low, high = low-h, high-l
 			}
-			if high <= int64(len(hidden)) || low >= int64(7*len(hidden)) {
+			inRows := 0
+			for _, row := range rows {
+				inRows += row.People
+			}
+			// Too few to fill the hidden rows only tells a reader that people are in several rows, if they really are.
+			overlaps := high < int64(len(hidden)) && inRows > whole.People
+			if high <= int64(len(hidden)) && !overlaps || low >= int64(7*len(hidden)) {
 				t.Fatalf("%d hidden rows have %d to %d people together", len(hidden), low, high)
 			}
 		}

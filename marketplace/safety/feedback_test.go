@@ -74,7 +74,7 @@ func TestFiguresCountEachGuestOnce(t *testing.T) {
 	s.do(s.lea, safety.CloseIncident{Incident: s.report(safety.KindMoney), Outcome: "Repaid."})
 
 	period := safety.Period{Days: s.Stay(-30, 31)}
-	expect.Equal(t, read(s, s.cora, safety.FiguresOf, period), safety.Figures{Hosts: 1, Opened: 2, Closed: 1, Guests: 2, FeltSafe: 1})
+	expect.Equal(t, read(s, s.cora, safety.FiguresOf, period), safety.Figures{Hosts: 1, Opened: 2, Closed: 1, StillOpen: 1, Guests: 2, FeltSafe: 1})
 	late := s.Join("Late Coordinator", "RTP", marketplace.RoleCoordinator)
 	expect.Equal(t, read(s, late, safety.FiguresOf, period).Unread, 4)
 	period.Org = "RXX"
@@ -90,8 +90,9 @@ func TestFiguresDoNotHideASafetyIncident(t *testing.T) {
 	period, next := safety.Period{Days: s.Stay(-30, 31)}, safety.Period{Days: s.Stay(1, 31)}
 	expect.Equal(t, read(s, s.cora, safety.FiguresOf, period), safety.Figures{Hosts: 1, ApprovedHosts: 1, Guests: 1, FeltSafe: 1})
 	s.report(safety.KindSafety)
-	expect.Equal(t, read(s, s.cora, safety.FiguresOf, period), safety.Figures{Hosts: 1, Opened: 1, Guests: 1, FeltSafe: 1})
+	expect.Equal(t, read(s, s.cora, safety.FiguresOf, period), safety.Figures{Hosts: 1, Opened: 1, StillOpen: 1, Guests: 1, FeltSafe: 1})
 	expect.Equal(t, read(s, s.cora, safety.FiguresOf, next), safety.Figures{Hosts: 1, StillOpen: 1})
 	late := s.Join("Late Coordinator", "RTP", marketplace.RoleCoordinator)
 	expect.Equal(t, read(s, late, safety.FiguresOf, period).UnreadIncidents, 1)
+	expect.Equal(t, read(s, late, safety.FiguresOf, next).UnreadIncidents, 1)
 }

@@ -1,6 +1,8 @@
 package safety
 
 import (
+	"slices"
+
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/safetyrows"
 )
@@ -19,8 +21,10 @@ type Figures struct {
 	Unread               int // sets of answers from before this computer's owner could read them
 
 	Unanswered      int // other guests who stayed, or were confirmed to, and have no answer in the period that the actor can read
-	StillOpen       int // incidents from before the period that are open today
-	UnreadIncidents int // opened in the period, and not passed on to this computer
+	StillOpen       int // incidents that are open today, whenever they began
+	UnreadIncidents int // opened in the period or still open, and not passed on to this computer
+
+	Stayed, WithUnapproved int // guests, and those of them whose host had no approval that lasted until their last night
 }
 
 // FiguresOf counts approvals, incidents and guests' answers. Only a coordinator or a lead of the trust may ask.
@@ -30,6 +34,7 @@ func FiguresOf(v marketplace.View, p Period) (Figures, error) {
 			return Figures{}, marketplace.Errorf(marketplace.NotAllowed, "Only a coordinator, or a lead at the trust, can see these figures.")
 		}
 		c := counter{desk: d, period: p, unsafe: map[marketplace.ID]bool{}}
+		c.readAllApprovals()
 		c.countHosts()
 		c.countIncidents()
 		c.countAnswers()
@@ -80,11 +85,12 @@ func (c *counter) countIncidents() {
 		}
 		addIf(&c.figures.Opened, c.coversTime(x.opened()))
 		addIf(&c.figures.Closed, x.closed != nil && c.coversTime(x.closed.clock.Instant()))
-		addIf(&c.figures.StillOpen, x.closed == nil && x.opened().Date() < c.period.Days.From)
+		addIf(&c.figures.StillOpen, x.closed == nil)
 	}
 	for _, t := range c.threads(marketplace.NoteIncident, marketplace.ID{}) {
 		report := t.events[0]
-		addIf(&c.figures.UnreadIncidents, c.coversOrg(t.org) && c.coversTime(report.entries[0].Clock.Instant()) && c.isUnread(report))
+		matters := c.coversTime(report.entries[0].Clock.Instant()) || !c.ended(t, nil)
+		addIf(&c.figures.UnreadIncidents, c.coversOrg(t.org) && matters && c.isUnread(report))
 	}
 }
 
@@ -119,8 +125,12 @@ func (c *counter) countStays() {
 	lodgings, err := index.Lodgings(marketplace.Range{From: c.period.Days.From, To: min(c.period.Days.To, c.today)})
 	c.found(err)
 	unanswered, homes := map[marketplace.ID]bool{}, map[marketplace.ID]bool{}
+	withUnapproved := map[marketplace.ID]bool{} // has every guest
 	for _, l := range lodgings {
-		if _, known := c.unsafe[l.Guest]; !known && c.coversOrg(l.GuestOrg) {
+		if c.coversOrg(l.GuestOrg) {
+			withUnapproved[l.Guest] = withUnapproved[l.Guest] || l.InHome && !c.wasApproved(l.Host, min(l.Leaves, c.today)-1)
+		}
+		if _, known := c.unsafe[l.Guest]; !known && !l.Imported && c.coversOrg(l.GuestOrg) {
 			unanswered[l.Guest] = true
 		}
 		if !l.UnclaimedHome.IsZero() && c.coversOrg(l.HostOrg) {
@@ -129,4 +139,24 @@ func (c *counter) countStays() {
 	}
 	c.figures.Unanswered = len(unanswered)
 	c.figures.Hosts += len(homes)
+	for _, unapproved := range withUnapproved {
+		c.figures.Stayed++
+		addIf(&c.figures.WithUnapproved, unapproved)
+	}
+}
+
+// wasApproved reports whether a host's approval lasted until a night. Withdrawing a check undoes that, but a stop does
+// not. Nor does moving house, changing trust or a new policy after that night.
+func (c *counter) wasApproved(host marketplace.ID, night marketplace.Date) bool {
+	var next *marketplace.MemberChecked
+	var replacedOn marketplace.Date
+	for _, e := range slices.Backward(c.checked[c.merges().Kept(host)]) {
+		f := e.Fact.(*marketplace.MemberChecked)
+		applies := next == nil || replacedOn > night && (next.Policy != f.Policy || next.Org != f.Org)
+		if applies && lastHostingDay(f) >= night {
+			return true
+		}
+		next, replacedOn = f, e.Clock.Instant().Date()
+	}
+	return false
 }

@@ -46,6 +46,15 @@ func (d *desk) hostUntil(r safetyrows.Room) marketplace.Date {
 	return until
 }
 
+// lastHostingDay is like hostUntil, for any of a host's homes.
+func lastHostingDay(f *marketplace.MemberChecked) marketplace.Date {
+	until := f.AnyHome
+	for _, h := range f.Homes {
+		until = max(until, h.Until)
+	}
+	return until
+}
+
 func (d *desk) volunteerUntil(o safetyrows.Offer) marketplace.Date {
 	approved := d.approved(d.merges().Kept(o.Volunteer))
 	if o.Kind == marketplace.OfferPickup {
@@ -213,12 +222,8 @@ func (d *desk) approval(p *marketplace.Person, rooms []safetyrows.Room, offers [
 	if isNew && p.Roles.Has(marketplace.RoleVolunteer) && !isComputer {
 		offers = []safetyrows.Offer{{Volunteer: p.ID}}
 	}
-	if f := d.approved(p.ID); isNew && p.Roles.Has(marketplace.RoleHost) {
-		until := f.AnyHome
-		for _, h := range f.Homes {
-			until = max(until, h.Until)
-		}
-		needs(&a.Host, policy.Host, until)
+	if isNew && p.Roles.Has(marketplace.RoleHost) {
+		needs(&a.Host, policy.Host, lastHostingDay(d.approved(p.ID)))
 	}
 	for _, r := range privateRooms(rooms) {
 		needs(&a.Host, policy.Host, d.hostUntil(r))

@@ -5,9 +5,11 @@ import (
 	"context"
 	"encoding/binary"
 	"errors"
+	"maps"
 	"slices"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/visibility"
 )
 
@@ -20,7 +22,7 @@ func (s *Store) Nights(ctx context.Context, f marketplace.NightsFilter) ([]marke
 		}
 		report, err := a.nightsReport(ctx, f)
 		if err == nil {
-			err = a.eachStay(ctx, stayScope{since: f.From}, report.Add)
+			err = a.eachStay(ctx, stayScope{since: f.From, supply: f.By&marketplace.BySupply != 0 || f.Supply != ""}, report.Add)
 		}
 		rows = pageOf(report.Rows(), f.Limit, f.Offset)
 		return err
@@ -50,7 +52,7 @@ func (a *asking) nightsReport(ctx context.Context, f marketplace.NightsFilter) (
 func (s *Store) Stays(ctx context.Context, f marketplace.NightsFilter) ([]marketplace.Stay, error) {
 	var stays []marketplace.Stay
 	err := s.ask(ctx, func(a *asking) error {
-		scope := stayScope{since: f.From}
+		scope := stayScope{since: f.From, supply: true}
 		if !a.seesAll(visibility.Stays) {
 			scope.host = &a.me.Person
 		}
@@ -176,6 +178,8 @@ type stayScope struct {
 	host  *marketplace.ID  // only this person's
 	since marketplace.Date // stays that ended earlier may be left out
 	held  bool             // so may rooms with no nights held between then and today
+
+	supply bool // imported stays need that of their rooms
 }
 
 // ledger returns the stays as of today, both booked and imported. Titles and guests are empty.
@@ -189,6 +193,9 @@ func (a *asking) ledger(ctx context.Context, scope stayScope) ([]marketplace.Sta
 // which are planned.
 func (a *asking) eachStay(ctx context.Context, scope stayScope, take func(*marketplace.Stay)) error {
 	imported, err := a.importedStays(ctx, scope.since)
+	if err == nil && scope.supply {
+		err = a.fillFromListings(ctx, imported)
+	}
 	if err != nil {
 		return err
 	}
@@ -213,6 +220,21 @@ func (a *asking) eachStay(ctx context.Context, scope stayScope, take func(*marke
 		}
 	}
 	return a.eachBookedRoom(ctx, condition, args, func(r *marketplace.Room) { marketplace.EachStay(a.sys, r, a.today, takeShown) })
+}
+
+// fillFromListings gives imported stays the supply and host of their rooms, where those are listed.
+func (a *asking) fillFromListings(ctx context.Context, imported []marketplace.Stay) error {
+	byRoom := map[marketplace.ID][]*marketplace.Stay{}
+	for i, s := range imported {
+		byRoom[s.Room] = append(byRoom[s.Room], &imported[i])
+	}
+	rooms, err := helpIndex{ctx, a}.Rooms(safetyrows.RoomFilter{IDs: slices.Collect(maps.Keys(byRoom))})
+	for _, r := range rooms {
+		for _, s := range byRoom[r.ID] {
+			s.Supply, s.SupplyUnknown, s.Home, s.HostID = r.Supply, false, r.Home, cmp.Or(s.HostID, r.Host)
+		}
+	}
+	return err
 }
 
 // setAsideUncapped treats an imported stay in an organisation's listed room like a booked one.

@@ -15,7 +15,6 @@ import (
 // offeredRoom is a room that a search can find.
 type offeredRoom struct {
 	row, cell int64
-	from      marketplace.Date // allowing for the host's notice
 	minNights int
 	free      []marketplace.Range
 }
@@ -29,15 +28,15 @@ func (r *offeredRoom) close(nights ...marketplace.Range) {
 	r.free = slices.DeleteFunc(left, func(free marketplace.Range) bool { return free.Nights() < r.minNights })
 }
 
-// homesOnOffer is what Find beds could propose, except that a request takes no nights. Every board paper asks, so it
-// reads the search's index instead of folding each room.
+// homesOnOffer is what Find beds could propose, except that a request takes no nights. As in a search, a host's notice
+// rules out no room. Every board paper asks, so it reads the search's index instead of folding each room.
 func (a *asking) homesOnOffer(ctx context.Context, period marketplace.Range) ([]shortage.Home, error) {
 	anyRoom, err := newFinder(ctx, a, marketplace.RoomSearch{})
 	if err != nil {
 		return nil, err
 	}
-	rooms, err := collect(ctx, a, "SELECT s.room, s.cell, ?1 + s.notice_days, s.min_nights FROM spot s WHERE "+spotMatches,
-		append([]any{a.today}, anyRoom.args...), func(r *offeredRoom) []any { return []any{&r.row, &r.cell, &r.from, &r.minNights} })
+	rooms, err := collect(ctx, a, "SELECT s.room, s.cell, s.min_nights FROM spot s WHERE "+spotMatches,
+		append([]any{a.today}, anyRoom.args...), func(r *offeredRoom) []any { return []any{&r.row, &r.cell, &r.minNights} })
 	if err != nil {
 		return nil, err
 	}
@@ -68,22 +67,9 @@ func (a *asking) homesOnOffer(ctx context.Context, period marketplace.Range) ([]
 }
 
 func (a *asking) fillFreeNights(ctx context.Context, rooms map[int64]*offeredRoom, period marketplace.Range) error {
-	err := a.each(ctx, "SELECT room, starts FROM booking WHERE state = {booking: requested} AND deadline >= ?", []any{a.now},
-		func(scan scanner) error {
-			var row int64
-			var asked marketplace.Date
-			err := scan(&row, &asked)
-			if r := rooms[row]; r != nil {
-				r.from = min(r.from, asked) // the host has had their notice
-			}
-			return err
-		})
-	if err != nil {
-		return err
-	}
 	longest := 0
 	for _, r := range rooms {
-		r.free = []marketplace.Range{{From: r.from, To: marketplace.MaxDate}}
+		r.free = []marketplace.Range{{From: a.today, To: marketplace.MaxDate}}
 		longest = max(longest, r.minNights)
 	}
 	period.To += marketplace.Date(longest) // to see whether the last vacancy is long enough

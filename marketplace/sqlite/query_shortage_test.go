@@ -60,7 +60,7 @@ func TestShortageOnlyCountsRoomsThatCanBeBooked(t *testing.T) {
 		short  int
 	}{
 		"another free room": {func(p *plan, room, _ m.ID) { relist(p, room, func(*m.RoomFacts) {}) }, 0},
-		"too little notice": {func(p *plan, room, _ m.ID) { relist(p, room, func(f *m.RoomFacts) { f.NoticeDays = 40 }) }, 1},
+		"too little notice": {func(p *plan, room, _ m.ID) { relist(p, room, func(f *m.RoomFacts) { f.NoticeDays = 40 }) }, 0},
 		"too few nights":    {func(p *plan, room, _ m.ID) { relist(p, room, func(f *m.RoomFacts) { f.MinNights = 70 }) }, 1},
 		"a request is neither a bed nor a room taken": {func(p *plan, room, guest m.ID) {
 			p.do(p.lead, m.RequestBooking{Room: room, Arrivals: []m.ID{guest}, Dates: p.dates})

@@ -15,6 +15,7 @@ type landing struct {
 	org    string
 	at     marketplace.Instant
 	closed bool
+	noShow bool // for any booking
 }
 
 // Arrived returns the people who came in a period, for reports. Someone who may not see arrivals is not told who they are.
@@ -30,7 +31,7 @@ func (s *Store) Arrived(ctx context.Context, f support.Filter) (all support.Peop
 			switch {
 			case l.inCare && (!a.actsFor(l.org) || a.mask.hides(l.id)):
 			case f.Detail == support.Registration && !a.sys.IsLeadAt(a.me, l.org, a.today):
-			case f.Detail == support.DatesOnly && !l.closed:
+			case f.Detail == support.DatesOnly && !l.closed && !l.noShow:
 				all = append(all, &support.Person{Arrival: l.id, Org: a.sys.OrgOn(l.org, a.today), Landed: l.at.Date()})
 			default:
 				toFold = append(toFold, l.traveller)
@@ -54,12 +55,13 @@ func (a *asking) landings(ctx context.Context, f support.Filter) ([]landing, err
 		WHERE b.state IN ({booking: confirmed, arrived, completed, ended_early})
 			AND coalesce(p.left_on, nullif(b.left_on, 0), b.ends) BETWEEN ?4 AND ?5`
 	return collect(ctx, a, `SELECT a.arrival, a.id, g.revision, hex(g.state), a.org, a.at, a.closed,
-			EXISTS (SELECT 1 FROM booking_person WHERE arrival = a.id), EXISTS (SELECT 1 FROM pairing WHERE arrival = a.id)
+			EXISTS (SELECT 1 FROM booking_person WHERE arrival = a.id), EXISTS (SELECT 1 FROM pairing WHERE arrival = a.id),
+			a.id IN (SELECT p.arrival FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking WHERE b.state = {booking: no_show})
 		FROM arrival a CROSS JOIN aggregate g ON g.id = a.arrival
 		WHERE a.at < ?2 AND (a.at >= ?1 OR ?3 AND a.id IN (`+stayEnded+`))`,
 		[]any{startOf(f.Landed.From), startOf(f.Landed.To), f.Detail == support.Steps, f.Landed.From, f.Landed.To - 1},
 		func(l *landing) []any {
-			return []any{&l.row, &l.id, &l.revision, &l.state, &l.org, &l.at, &l.closed, &l.booked, &l.paired}
+			return []any{&l.row, &l.id, &l.revision, &l.state, &l.org, &l.at, &l.closed, &l.booked, &l.paired, &l.noShow}
 		})
 }
 
@@ -72,7 +74,8 @@ func (a *asking) thoseWhoCame(ctx context.Context, people []traveller, detail su
 			continue
 		}
 		record := support.Record{JourneyInput: marketplace.JourneyInput{System: a.sys, Now: a.now, Arrival: a.folded[t.id], Beds: t.beds}}
-		if detail != support.DatesOnly { // the whole input checks every plan again, which is slow
+		missedBed := slices.ContainsFunc(t.beds, func(b marketplace.JourneyBed) bool { return b.State == marketplace.StateNoShow })
+		if detail != support.DatesOnly || missedBed { // the whole input checks every plan again, which is slow
 			if record.JourneyInput, err = a.journeyInput(ctx, t); err != nil {
 				return nil, err
 			}
@@ -81,7 +84,11 @@ func (a *asking) thoseWhoCame(ctx context.Context, people []traveller, detail su
 		if err := a.readClosing(ctx, t, &record); err != nil {
 			return nil, err
 		}
-		if !record.Came() {
+		noShow, err := record.IsNoShow()
+		if err != nil {
+			return nil, err
+		}
+		if noShow || !record.Came() {
 			continue
 		}
 		person, err := record.Person(detail)

@@ -175,11 +175,31 @@ func (x helpIndex) EndedForSafety() ([]marketplace.ID, error) {
 
 // Lodgings implements [safetyrows.Lodgings].
 func (x helpIndex) Lodgings(nights marketplace.Range) ([]safetyrows.Lodging, error) {
-	return collect(x.ctx, x.a, `SELECT p.arrival, b.guest_org, b.host_org,
-			iif(r.supply = ?3 AND ifnull(r.host, r.owner) IS NULL, ifnull(r.home, r.id), NULL)
+	imported, err := x.a.importedStays(x.ctx, nights.From)
+	if err == nil {
+		err = x.a.fillFromListings(x.ctx, imported)
+	}
+	if err != nil {
+		return nil, err
+	}
+	all, err := collect(x.ctx, x.a, `SELECT p.arrival, b.guest_org, b.host_org,
+			iif(r.supply = ?3 AND ifnull(r.host, r.owner) IS NULL, ifnull(r.home, r.id), NULL),
+			r.supply = ?3, ifnull(r.host, r.owner), ifnull(p.left_on, `+stayedTo+`)
 		FROM booking b CROSS JOIN room r ON r.room = b.room CROSS JOIN booking_person p ON p.booking = b.booking
 		WHERE (b.state = {booking: confirmed} OR `+stayBegan+`) AND max(`+stayedFrom+`, ?1) < min(`+stayedTo+`, ?2)
 			AND (p.left_on IS NULL OR p.left_on > ?1)`,
 		[]any{nights.From, nights.To, marketplace.SupplyHome},
-		func(l *safetyrows.Lodging) []any { return []any{&l.Guest, &l.GuestOrg, &l.HostOrg, &l.UnclaimedHome} })
+		func(l *safetyrows.Lodging) []any {
+			return []any{&l.Guest, &l.GuestOrg, &l.HostOrg, &l.UnclaimedHome, &l.InHome, &l.Host, &l.Leaves}
+		})
+	for _, s := range imported {
+		if !s.Slept.Overlaps(nights) {
+			continue
+		}
+		inHome := s.Supply == marketplace.SupplyHome && !s.SupplyUnknown
+		for _, guest := range s.Persons {
+			all = append(all, safetyrows.Lodging{Guest: guest, GuestOrg: s.GuestOrg, InHome: inHome, Host: s.HostID, Leaves: s.Slept.To, Imported: true})
+		}
+	}
+	return all, err
 }

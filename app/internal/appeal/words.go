@@ -74,7 +74,7 @@ func (a Appeal) content() (*content, error) {
 	}
 	c.Link, c.subject = c.Offer.Link().String(), c.Title
 	if a.me.Rehearsal {
-		c.From, c.subject = "[Practice] "+c.From, "[Practice] "+c.subject
+		c.From, c.subject = "[Practice] "+c.From+" (a made-up appeal)", "[Practice] "+c.subject
 	}
 	code, err := qrcode.New(c.Link, qrcode.Low) // which has the largest squares
 	if err != nil {

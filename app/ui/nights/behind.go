@@ -29,6 +29,8 @@ func (s *screen) openRow(r marketplace.NightsRow) {
 		f.Area = r.Area
 	case marketplace.ByGroup:
 		f.Group = r.Group
+	case marketplace.BySupply:
+		f.Supply = r.Supply
 	default:
 		f.WithMonth = r.Month
 	}

@@ -62,7 +62,8 @@ func (s *screen) export() {
 		parts = append(parts, monthly)
 	}
 	title, hidden := "Export nights", "To help protect people’s privacy, figures that cover fewer than 8 people or only one "+
-		"room are replaced with a star (*). All formats except CSV also include figures for help from volunteers."
+		"room are replaced with a star (*). Numbers of people are rounded to the nearest 5. "+
+		"All formats except CSV also include figures for help from volunteers."
 	if s.showsHelp() {
 		title, hidden = "Export volunteer figures", report.HelpSuppressed
 	}
@@ -147,7 +148,7 @@ func (s *screen) save(c exportChoice) {
 		if err != nil {
 			return err
 		}
-		ledger.Rows, ledger.Whole = got.rows, got.total
+		ledger.Rows, ledger.Whole, ledger.Supply = got.rows, got.total, got.supply
 		ledger.Caveats, ledger.UnrecordedByMonth = got.caveats.Caveats, got.caveats.ByMonth
 		r, help := report.Nights(ledger), exportedHelp(report.Help{Scope: ledger, Counts: counts}, c.monthlyHelp)
 		if onlyHelp {
@@ -167,5 +168,6 @@ func (s *screen) ledger(internal bool) report.Ledger {
 	return report.Ledger{
 		By: s.by, From: s.f.From, To: s.f.To, System: s.desk.Me().System, Made: s.desk.Now(), Internal: internal, Org: s.orgs.Name, Group: s.desk.Reference().StaffGroupLabel,
 		HostOrg: s.f.HostOrg, GuestOrg: s.f.GuestOrg, Rehearsal: s.desk.Me().Rehearsal, Rows: s.got.rows, Whole: s.got.total,
+		Supply: s.got.supply, SeveralTrusts: !s.desk.Me().OneTrust,
 	}
 }

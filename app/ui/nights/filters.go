@@ -26,6 +26,7 @@ var groupings = []grouping{
 	{"guest_org", marketplace.ByGuestOrg, "Guest’s organisation"},
 	{"area", marketplace.ByArea, "Rental area"},
 	{"staff_group", marketplace.ByGroup, "Staff group"},
+	{"supply", marketplace.BySupply, "Type of room"},
 }
 
 // groupingNamed returns the grouping of a name; by month for one that is not known.

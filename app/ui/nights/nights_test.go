@@ -46,6 +46,9 @@ func (d *data) Nights(_ context.Context, f marketplace.NightsFilter) ([]marketpl
 	switch f.By {
 	case 0:
 		return []marketplace.NightsRow{row(1480, 320, 61)}, nil
+	case marketplace.BySupply:
+		rows = []marketplace.NightsRow{row(930, 200, 40), row(550, 120, 21)}
+		rows[0].Supply, rows[1].Supply = "home", "trust"
 	case marketplace.ByMonth:
 		for i, n := range []int{84, 96, 120, 131, 117, 140, 152, 138, 149, 160, 171, 22} {
 			r := row(n, max(0, i-9)*60, 12)
@@ -106,7 +109,7 @@ func TestNightsShowsTheWholeTheMonthsAndTheTable(t *testing.T) {
 	desk := uitest.New(t)
 	uitest.Shot(t, desk, "nights", nights.New(desk, &data{}, ui.To(ui.PageNights)))
 	uitest.Shot(t, desk, "nights-orgs", nights.New(desk, &data{}, ui.To(ui.PageNights).Set("by", "host_org")))
-	for _, want := range []string{"1,480", "320", "1,480 nights of accommodation provided for 61 people, with 320 more planned"} {
+	for _, want := range []string{"1,480", "930", "320", "1,480 nights of accommodation provided for 61 people from all trusts, with 320 more planned"} {
 		if !says(desk, want) {
 			t.Errorf("it does not say %q", want)
 		}

@@ -58,8 +58,9 @@ type figures struct {
 	total   marketplace.NightsRow
 	months  []marketplace.NightsRow
 	rows    []marketplace.NightsRow
+	supply  []marketplace.NightsRow
 	caveats probable.Nights
-	orgs    marketplace.OrgNames // for the caveats, which may be shown before the page has its own
+	orgs    marketplace.OrgNames // for the caveats and subtitle, which may be shown before the page has its own
 }
 
 // New makes the page for a route. Its route parameters are from, to, by, host, guest, follow and show.
@@ -125,7 +126,7 @@ func (s *screen) load() {
 			s.showShared()
 		case got.total.Nights+got.total.Planned+got.caveats.Unrecorded.Nights == 0:
 			s.got = got
-			s.header.SetTitle("Nights", subtitle(got.total))
+			s.header.SetTitle("Nights", s.subtitle())
 			s.put(s.empty())
 		default:
 			s.show(got)
@@ -146,10 +147,14 @@ func (s *screen) addUp(ctx context.Context, f marketplace.NightsFilter, by marke
 	if got.caveats, err = probable.ReadNights(ctx, s.data, f); err != nil {
 		return got, err
 	}
-	if len(got.caveats.ByTrust) > 0 {
+	if len(got.caveats.ByTrust) > 0 || f.GuestOrg != "" {
 		if got.orgs.Recorded, err = s.data.Organisations(ctx); err != nil {
 			return got, err
 		}
+	}
+	f.By = marketplace.BySupply
+	if got.supply, err = s.data.Nights(ctx, f); err != nil {
+		return got, err
 	}
 	f.By = marketplace.ByMonth
 	if got.months, err = s.data.Nights(ctx, f); err != nil {
@@ -166,8 +171,8 @@ func (s *screen) addUp(ctx context.Context, f marketplace.NightsFilter, by marke
 
 func (s *screen) show(got figures) {
 	s.got = got
-	s.header.SetTitle("Nights", subtitle(got.total))
-	s.tiles.set(got.total, got.caveats.Unrecorded.Nights)
+	s.header.SetTitle("Nights", s.subtitle())
+	s.tiles.set(got.total, got.caveats.Unrecorded.Nights, s.ledger(true).InStaffHomes())
 	s.drawChart()
 	s.table.reload()
 	notes := append(report.SavingNotes(got.total, true), marketplace.NotedLaterWords(got.total.NotedLater, s.f.To))
@@ -209,8 +214,14 @@ func (s *screen) uncounted() string {
 }
 
 // subtitle returns the line under the title.
-func subtitle(whole marketplace.NightsRow) string {
+func (s *screen) subtitle() string {
+	whole := s.got.total
 	line := plural.Of(whole.Nights, "night") + " of accommodation provided for " + people(whole.People)
+	if s.f.GuestOrg != "" {
+		line += " from " + s.got.orgs.Name(s.f.GuestOrg)
+	} else if !s.desk.Me().OneTrust {
+		line += " from all trusts"
+	}
 	if whole.Planned > 0 {
 		line += ", with " + xwidget.FormatCount(whole.Planned) + " more planned"
 	}

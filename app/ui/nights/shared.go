@@ -17,6 +17,9 @@ const starsExplained = "A star (*) replaces a figure that could identify someone
 func (s *screen) exact() bool { return visibility.Figures.OpenTo(s.desk.Me().Roles) }
 
 func (s *screen) mayGroup(by marketplace.NightsBy) bool {
+	if by == marketplace.BySupply {
+		return !s.showsHelp()
+	}
 	return by != marketplace.ByArea || visibility.Areas.OpenTo(s.desk.Me().Roles)
 }
 

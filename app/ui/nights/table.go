@@ -91,6 +91,8 @@ func (s *screen) keyOf(r marketplace.NightsRow) string {
 		return r.Area
 	case marketplace.ByGroup:
 		return s.desk.Reference().StaffGroupLabel(r.Group)
+	case marketplace.BySupply:
+		return report.SupplyLabel(r.Supply)
 	}
 	return r.Month.Time().Format("January 2006")
 }

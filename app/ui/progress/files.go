@@ -28,7 +28,7 @@ func (s *screen) askForPaper() {
 	format := xwidget.NewRadioGroup([]xwidget.Option{
 		{Value: "pdf", Label: "PDF", Note: "to print or send"},
 		{Value: "html", Label: "Web page", Note: "designed for screen readers"},
-		{Value: "xlsx", Label: "Excel workbook", Note: "one sheet for each table"},
+		{Value: "xlsx", Label: "Excel workbook", Note: "also has the checklists and evidence"},
 	}, nil)
 	format.SetValue("pdf")
 	today := marketplace.DateOf(s.desk.Now())
@@ -72,7 +72,11 @@ func (s *screen) savePaper(format string, months assess.PaperPeriod) {
 		if err != nil {
 			return err
 		}
-		paper, err := p.BoardPaper(ctx, months)
+		create := p.BoardPaper
+		if format == "pdf" || format == "html" {
+			create = p.PrintedPaper
+		}
+		paper, err := create(ctx, months)
 		if err != nil {
 			return err
 		}

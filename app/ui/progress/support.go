@@ -59,7 +59,10 @@ func (a arrived) dueFor(step string) support.People {
 // steps returns the kinds of support that anyone was due.
 func (a arrived) steps() []assess.Choice {
 	all := append(slices.Clip(assess.CoverSteps), assess.Choice{Key: support.Mentor, Label: "Mentor, if wanted"})
-	return slices.DeleteFunc(all, func(step assess.Choice) bool { return a.dueFor(step.Key).Count(step.Key).Due == 0 })
+	return slices.DeleteFunc(all, func(step assess.Choice) bool {
+		people := a.dueFor(step.Key)
+		return people.Count(step.Key).Due == 0 && people.With(step.Key, support.Unknown) == nil
+	})
 }
 
 // orgs returns the organisations that have arrivals, by name.

@@ -87,6 +87,8 @@ func (s *screen) supportCell(step, org string) fyne.CanvasObject {
 		return xwidget.Row(0, s.cellText(xwidget.Muted, org, "Private"))
 	case step == support.Mentor && count.Due == 0: // this computer may lack the key
 		return xwidget.Row(0, s.cellText(xwidget.Muted, org, "None known"))
+	case s.dueFor(step).At(org).With(step, support.Unknown) != nil:
+		return xwidget.Row(0, s.cellText(xwidget.Muted, org, "Not known"))
 	case count.Due == 0:
 		return xwidget.Row(0, s.cellText(xwidget.Muted, org, "Nobody due"))
 	}

@@ -57,8 +57,11 @@ func (all People) Leavers() People {
 	return all.Where(func(p *Person) bool { return !p.Left.IsZero() })
 }
 
-// Count counts a step.
+// Count counts a step. It is zero if anyone's outcome is [Unknown], because the rest would give a false share.
 func (all People) Count(step string) Count {
+	if all.With(step, Unknown) != nil {
+		return Count{}
+	}
 	received := len(all.With(step, Received))
 	return Count{Due: received + len(all.With(step, Missed)), Received: received}
 }

@@ -35,6 +35,30 @@ func (r *Record) Came() bool {
 	return a.Reason == marketplace.ReasonLeft || r.foundHome()
 }
 
+func isStay(b marketplace.JourneyBed) bool {
+	return b.State == marketplace.StateConfirmed || !b.ArrivedOn.IsZero()
+}
+
+// IsNoShow reports whether someone did not come to their only stay, and nothing since shows that they are here.
+func (r *Record) IsNoShow() (bool, error) {
+	a, landed := r.Arrival, r.Arrival.Facts.At.Date()
+	missed := func(b marketplace.JourneyBed) bool { // not for a flight that has since been moved
+		return b.State == marketplace.StateNoShow && b.Ended.Date() >= landed
+	}
+	if !slices.ContainsFunc(r.Beds, missed) || a.Closed && a.Reason != marketplace.ReasonOther {
+		return false, nil
+	}
+	in := r.JourneyInput
+	in.Open = nil
+	j, err := marketplace.JourneyOf(in)
+	hasBed := slices.ContainsFunc(r.Beds, isStay) || len(r.Imported) > 0 || a.ArrangedFor(marketplace.GapBed)
+	wasMet := slices.ContainsFunc(r.Pairings, func(h marketplace.JourneyPairing) bool { return h.State == marketplace.PairingDone })
+	wasHelped := slices.ContainsFunc(j.Steps, func(s marketplace.PlannedStep) bool {
+		return s.Status == marketplace.StatusDone && min(s.On, s.Due) > landed
+	})
+	return !hasBed && !wasMet && !wasHelped && j.Heard.IsZero(), err
+}
+
 func (r *Record) foundHome() bool {
 	return r.Arrival.Reason == marketplace.ReasonFoundOwnHome || r.Arrival.Reason == marketplace.ReasonAlreadyPlaced
 }
@@ -64,7 +88,7 @@ func (r *Record) Person(detail Detail) (p Person, err error) {
 	return p, err
 }
 
-// steps opens nothing encrypted, so that every computer counts the same. Only wasMet cannot do without.
+// steps opens nothing encrypted, so that every computer counts the same. Only outsidePickup cannot do without.
 func (r *Record) steps() (Person, error) {
 	in := r.beforeClosing()
 	in.Open = nil
@@ -76,27 +100,34 @@ func (r *Record) steps() (Person, error) {
 	if r.Arrival.Closed && (r.foundHome() || p.Unhoused == r.until()) {
 		p.Unhoused = 0
 	}
-	met, err := r.wasMet(j.Step(stepPickup))
-	if met {
-		p.Steps = append(p.Steps, Step{stepPickup, Received})
+	p.Guest = slices.ContainsFunc(r.Beds, isStay)
+	pickup, err := r.outsidePickup(j.Step(stepPickup))
+	if pickup != NotDue {
+		p.Steps = append(p.Steps, Step{stepPickup, pickup})
 	}
 	return p, err
 }
 
 const stepPickup = "pickup_arranged"
 
-// wasMet reports whether a colleague or taxi was there for someone who has landed. Their journey has that as not needed,
+// outsidePickup says whether a colleague or taxi was there for someone who has landed. Their journey has that as not needed,
 // like making their own way.
-func (r *Record) wasMet(step *marketplace.PlannedStep) (bool, error) {
+func (r *Record) outsidePickup(step *marketplace.PlannedStep) (Outcome, error) {
 	a := r.Arrival
 	isOutside := step != nil && !step.Optional && step.Status == marketplace.StatusNotNeeded && a.ArrangedFor(marketplace.GapPickup)
 	if !isOutside || marketplace.LandedBy(a.Facts.At) > r.Now {
-		return false, nil
+		return NotDue, nil
 	}
 	fields, err := a.Opened(r.OpenDetails)
 	personal := marketplace.PersonalOf(fields)
-	colleague, _ := personal.Meeter()
-	return colleague != "" || personal.TaxiWords() != "", err
+	if colleague, _ := personal.Meeter(); colleague != "" || personal.TaxiWords() != "" {
+		return Received, err
+	}
+	isGone := a.Erased || a.Facts.ExpiredBy(r.System, r.Now.Date()) // for every reader alike
+	if _, readable := fields[marketplace.FieldGivenName]; !readable && !isGone && a.Facts.Airport != "" {
+		return Unknown, err
+	}
+	return NotDue, err
 }
 
 // beforeClosing restores the beds and help that were only cancelled because the person had gone.

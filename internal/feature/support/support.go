@@ -40,6 +40,7 @@ type Person struct {
 	Closed       bool
 	Steps        []Step // without those that are not needed or not due
 
+	Guest    bool             // they had a bed through Settle
 	NoBed    bool             // is recorded for the night that they landed
 	Unhoused marketplace.Date // when their stay ended, if no next home is recorded
 
@@ -63,6 +64,7 @@ const (
 	Untracked         // nobody was asked to record it
 	Missed
 	Received
+	Unknown // the reader cannot open the details
 )
 
 // Outcome returns what became of a step.

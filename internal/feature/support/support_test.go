@@ -172,3 +172,23 @@ func TestAPickupOutsideSettleCountsOnceItHasHappened(t *testing.T) {
 		})
 	}
 }
+
+func TestPickupsThatTheReaderCannotOpenGiveNoShare(t *testing.T) {
+	s := newScheme(t)
+	other := s.Invite(s.coordinator, m.InvitePerson{Name: "Joan Ede", Org: "RXX", Roles: m.RoleLead})
+	for i := range 16 {
+		if guest := s.add(s.coordinator, nurse); i%2 == 0 {
+			s.Do(s.coordinator, m.Arrange{Arrival: guest, Gap: m.GapPickup})
+			s.Do(s.coordinator, m.EditPersonal{Arrival: guest, Edit: func(p *m.Personal) { p.Taxi = "Wey Cars" }})
+		}
+	}
+	s.wait(20)
+	for reader, want := range map[*storetest.Computer]string{s.coordinator: "50%", other: "Not known"} {
+		p, err := assess.Read(t.Context(), reader, s.Now)
+		expect.NoError(t, err)
+		cover, err := p.Cover(t.Context(), 12)
+		expect.NoError(t, err)
+		expect.Equal(t, cover.Share("RA2", "pickup_arranged").Cell().String(), want)
+	}
+	expect.Equal(t, s.people(other, support.Steps).Count("pickup_arranged"), support.Count{})
+}

@@ -45,7 +45,7 @@ type Ahead interface {
 
 // Lodgings is an [Index] that knows who stayed where.
 type Lodgings interface {
-	// Lodgings returns each guest of each booking that was stayed in, or is still confirmed, for any of the nights.
+	// Lodgings returns each guest of each stay that took place, or is still confirmed, for any of the nights.
 	Lodgings(nights marketplace.Range) ([]Lodging, error)
 }
 
@@ -54,6 +54,9 @@ type Lodging struct {
 	Guest             marketplace.ID
 	GuestOrg, HostOrg string
 	UnclaimedHome     marketplace.ID // the private home, or else its room, if no member is its host
+	Host              marketplace.ID
+	Leaves            marketplace.Date
+	InHome, Imported  bool
 }
 
 // List is a group of statements that are read together.

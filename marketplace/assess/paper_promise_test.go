@@ -1,0 +1,193 @@
+package assess_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/pdftest"
+	"settle.example/settle/internal/test/storetest"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/assess"
+	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/report"
+	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+// scheme is on real stores. Its hosts have no computers.
+type scheme struct {
+	*storetest.World
+	coordinator, lead       *storetest.Computer
+	hosts, guests, bookings []m.ID
+}
+
+// newScheme confirms 4 weeks from tomorrow for some guests, each with a different host.
+func newScheme(t *testing.T, guests int) *scheme {
+	s := &scheme{World: &storetest.World{T: t, Now: markettest.Start, Tick: time.Second}}
+	today := m.DateOf(s.Now)
+	founding := markettest.Founding(today)
+	s.coordinator = s.Add(sqlite.Found(t.Context(), t.TempDir(), sqlite.Founding{
+		System: "Trial", Person: "Ada Price", Org: "RXX", Orgs: founding.Orgs, Cap: founding.Cap, Roles: m.RoleCoordinator | m.RoleRegistrar,
+	}, s.Options()))
+	s.lead = s.Invite(s.coordinator, m.InvitePerson{Name: "Lena Ward", Org: org, Roles: m.RoleLead})
+	for i := range guests {
+		name := fmt.Sprintf("%cna", 'A'+i)
+		host := m.PersonOf(s.Do(s.coordinator, m.InvitePerson{Name: name + " Holt", Org: org, Roles: m.RoleHost}).Refs[0])
+		home := s.Do(s.lead, m.AddHome{For: host, LodgerLimit: 1, Address: fmt.Sprint(i+1, " Elm Road")}).Began[0]
+		room := s.Do(s.lead, m.ListRoom{
+			For: host, Words: m.RoomWords{Title: "Attic"}, Week: 9000, Live: true, Declared: m.Declaration{Premises: m.MainHome, Consents: true},
+			Facts:  m.RoomFacts{Home: home, HostOrg: org, Outcode: "GU1", Area: "Guildford", Guests: 1, Shared: m.SharedYes, Guards: m.Furnished},
+			Safety: m.RoomSafety{VouchedBy: "HR", Gas: today, SmokeAlarm: today, COAlarm: today},
+		}).Began[0]
+		guest := s.Do(s.lead, m.RecordArrival{
+			Facts:    m.ArrivalFacts{Org: org, Group: "nurse", At: m.InstantOf(s.Now.AddDate(0, 0, 1)), Airport: "LHR", Nights: 28},
+			Personal: m.Personal{Given: name, Family: "Kurian"},
+		}).Began[0]
+		request := m.RequestBooking{Room: room, Arrivals: []m.ID{guest}, Dates: m.Range{From: today + 1, To: today + 29}}
+		s.bookings = append(s.bookings, s.Do(s.lead, m.BookByPhone{Request: &request, Answer: m.PhoneBook}).Began[0])
+		s.hosts, s.guests = append(s.hosts, host), append(s.guests, guest)
+	}
+	return s
+}
+
+func (s *scheme) wait(days int) { s.Now = s.Now.AddDate(0, 0, days) }
+
+func (s *scheme) moveIn(bookings []m.ID) {
+	s.wait(1)
+	for _, b := range bookings {
+		s.Do(s.lead, m.MarkArrived{Booking: b})
+	}
+}
+
+// firstPage returns the words on the first page of the coordinator's PDF.
+func (s *scheme) firstPage(period assess.PaperPeriod) string {
+	p, err := assess.Read(s.T.Context(), s.coordinator, s.Now)
+	expect.NoError(s.T, err)
+	paper, err := p.PrintedPaper(s.T.Context(), period)
+	expect.NoError(s.T, err)
+	var pdf strings.Builder
+	expect.NoError(s.T, report.WritePDF(&pdf, paper))
+	return pdftest.Pages(s.T, pdf.String())[0]
+}
+
+var aYear = assess.PaperPeriod{Months: 12}
+
+func TestAnOpenIncidentOnHomeIsOnThePapersFirstPage(t *testing.T) {
+	onHome := 0
+	for seed := range expect.Rounds(uint64(30)) {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			random := rand.New(rand.NewPCG(seed, 0))
+			s := newScheme(t, 1+random.IntN(10))
+			s.moveIn(s.bookings)
+			var incidents []m.ID
+			open := map[m.ID]bool{}
+			for range 10 {
+				by := []*storetest.Computer{s.lead, s.coordinator}[random.IntN(2)]
+				switch i := random.IntN(len(incidents) + 1); {
+				case i == len(incidents):
+					kind := []safety.Kind{safety.KindSafety, safety.KindHome, safety.KindMoney}[random.IntN(3)]
+					id := s.Do(by, safety.Report{Booking: s.bookings[random.IntN(len(s.bookings))], Kind: kind, Text: "No lock."}).Began[0]
+					incidents, open[id] = append(incidents, id), true
+				case open[incidents[i]]:
+					s.Do(s.coordinator, safety.CloseIncident{Incident: incidents[i], Outcome: "Fitted."})
+					delete(open, incidents[i])
+				default:
+					s.Do(s.coordinator, safety.ReopenIncident{Incident: incidents[i], Text: "It has broken."})
+					open[incidents[i]] = true
+				}
+				s.wait(random.IntN(30))
+				page := s.firstPage(assess.PaperPeriod{Months: random.IntN(7), Before: m.DateOf(s.Now) - m.Date(random.IntN(90))})
+				says := strings.Contains(page, "incident is still open")
+				home, err := s.coordinator.Today(t.Context())
+				expect.NoError(t, err)
+				if slices.ContainsFunc(home.Tasks, func(task m.Task) bool { return task.Kind == "see_incident" }) {
+					onHome++
+					expect.Equal(t, says, true, page)
+				}
+				expect.Equal(t, says, len(open) > 0, page)
+			}
+		})
+	}
+	expect.AtLeast(t, onHome, 1)
+}
+
+func TestWhichHostsAreARisk(t *testing.T) {
+	checks := safety.UsualPolicy().Host
+	lastNight := m.DateOf(markettest.Start) + 28
+	for name, c := range map[string]struct {
+		until m.Date // the first host's approval
+		later func(host m.ID) m.Command
+		risk  bool
+	}{
+		"never approved":          {risk: true},
+		"expired during the stay": {until: lastNight - 1, risk: true},
+		"approved until the end":  {until: lastNight},
+		"stopped later":           {until: lastNight, later: func(host m.ID) m.Command { return safety.StopPlacements{Subject: host} }},
+		"left later":              {until: lastNight, later: func(host m.ID) m.Command { return m.ChangeRoles{Person: host, Org: org} }},
+		"a stricter policy later": {until: lastNight, later: func(m.ID) m.Command {
+			policy := safety.UsualPolicy()
+			policy.Host |= policy.Driver
+			return policy
+		}},
+		"approved by mistake": {until: lastNight, risk: true, later: func(host m.ID) m.Command {
+			return safety.Approve{People: []m.ID{host}, Checks: checks, Withdraw: true}
+		}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newScheme(t, 8)
+			s.Do(s.lead, safety.Approve{People: s.hosts[1:], Checks: checks})
+			if !c.until.IsZero() {
+				s.Do(s.lead, safety.Approve{People: s.hosts[:1], Checks: checks, On: m.DateOf(c.until.Time().AddDate(-2, 0, 0))})
+			}
+			s.moveIn(s.bookings)
+			s.wait(70)
+			if c.later != nil {
+				s.Do(s.coordinator, c.later(s.hosts[0]))
+			}
+			page := s.firstPage(aYear)
+			expect.Equal(t, strings.Contains(page, "a host who was not approved"), c.risk, page)
+			expect.Contains(t, page, "224 nights in staff homes About 10 guests, and about 10 hosts")
+		})
+	}
+}
+
+func TestAFewGuestsApprovalsAndCallsDoNotChangeTheFirstPage(t *testing.T) {
+	s := newScheme(t, 7)
+	s.moveIn(s.bookings)
+	s.Do(s.lead, safety.Approve{People: s.hosts[:1], Checks: safety.UsualPolicy().Host})
+	s.wait(70)
+	s.Do(s.lead, m.TickStep{Arrival: s.guests[1], Step: "checkin_1", State: m.StepDone})
+	s.Tick = 0
+	before := s.firstPage(aYear)
+	expect.Contains(t, before, "too few guests to say whether every host was approved")
+	s.Do(s.lead, safety.Approve{People: s.hosts, Checks: safety.UsualPolicy().Host})
+	s.Do(s.lead, m.TickStep{Arrival: s.guests[0], Step: "checkin_1", State: m.StepDone})
+	expect.Equal(t, s.firstPage(aYear), before)
+}
+
+func TestEverySmallNumberOfCallsGivesTheSameShare(t *testing.T) {
+	s := newScheme(t, 10)
+	s.moveIn(s.bookings)
+	s.wait(70)
+	for i, want := range append(slices.Repeat([]string{"Fewer than 8 of about 10"}, 7), "80%", "85% or more", "85% or more") {
+		s.Do(s.lead, m.TickStep{Arrival: s.guests[i], Step: "checkin_1", State: m.StepDone})
+		expect.Contains(t, s.firstPage(aYear), "phoned after arriving "+want)
+	}
+}
+
+func TestANoShowOnlyCountsOnceSheIsKnownToBeHere(t *testing.T) {
+	s := newScheme(t, 8)
+	s.moveIn(s.bookings[1:])
+	s.wait(1)
+	s.Do(s.lead, m.MarkNoShow{Booking: s.bookings[0]})
+	s.wait(70)
+	expect.Lacks(t, s.firstPage(aYear), "arrived with no bed")
+	expect.Contains(t, s.firstPage(aYear), "Too few people arrived in the last 24 months")
+	s.Do(s.lead, m.TickStep{Arrival: s.guests[0], Step: "induction", State: m.StepDone})
+	expect.Contains(t, s.firstPage(aYear), "arrived with no bed")
+}

@@ -1,0 +1,63 @@
+package report
+
+import (
+	"slices"
+
+	"settle.example/settle/marketplace"
+)
+
+// SupplyLabel names a [marketplace.Stay.SupplyCode].
+func SupplyLabel(code string) string {
+	switch code {
+	case marketplace.SupplyHome.String():
+		return "Staff homes"
+	case marketplace.SupplyTrust.String():
+		return "Trust rooms"
+	case marketplace.SupplyUniversity.String():
+		return "University rooms"
+	}
+	return "Not recorded"
+}
+
+// onlyKind returns the row that has every night slept, if one does.
+func onlyKind(rows []marketplace.NightsRow) (only marketplace.NightsRow, ok bool) {
+	slept := slices.DeleteFunc(slices.Clone(rows), func(r marketplace.NightsRow) bool { return r.Nights == 0 })
+	if len(slept) != 1 {
+		return only, false
+	}
+	return slept[0], true
+}
+
+// NightsIn returns the nights in one kind of supply, as they may be shown beside the ledger's total. The kinds add up
+// to that total, so they are protected together.
+func (l Ledger) NightsIn(supply string) Cell {
+	_, total, _ := l.Published()
+	l.Rows, l.By = l.Supply, marketplace.BySupply
+	rows, sum, _ := l.Published()
+	if total.Nights == Suppressed() || sum.Nights == Suppressed() || len(rows) == 0 && l.Whole.Nights > 0 {
+		return Suppressed()
+	}
+	if i := slices.IndexFunc(rows, func(r NightsRow) bool { return r.Supply == supply }); i >= 0 {
+		return rows[i].Published.Nights
+	}
+	return Int(0)
+}
+
+// InStaffHomes is [Ledger.NightsIn] for a figure that is read alone. Stays with no recorded room may also have been in staff homes.
+func (l Ledger) InStaffHomes() Cell {
+	nights := l.NightsIn(marketplace.SupplyHome.String())
+	switch {
+	case nights == Suppressed(), l.NightsIn(marketplace.SupplyNotRecorded) == Int(0):
+		return nights
+	case nights == Int(0):
+		return Text(NotKnown)
+	}
+	return Text("At least " + nights.String())
+}
+
+func (l Ledger) staffHomesSentence() string {
+	if len(l.Supply) == 0 || l.By&marketplace.BySupply != 0 || l.InStaffHomes() == Suppressed() {
+		return ""
+	}
+	return "Nights slept in staff homes: " + l.InStaffHomes().String() + "."
+}

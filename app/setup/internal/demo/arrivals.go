@@ -77,7 +77,7 @@ func (s *stage) recordArrivals() {
 			record := marketplace.RecordArrival{
 				Facts: marketplace.ArrivalFacts{
 					Org: c.org, Site: c.site, Group: c.group, Route: c.route, At: marketplace.InstantOf(at), Airport: c.airport,
-					Nights: c.nights, Needs: c.needs, Budget: c.budget, Languages: strings.Split(languages, ","),
+					Nights: c.nights, Needs: c.needs, Languages: strings.Split(languages, ","),
 				},
 				Personal: marketplace.Personal{
 					Given: given, Family: family, Email: strings.ToLower(given+"."+family) + "@example.org",
@@ -86,11 +86,23 @@ func (s *stage) recordArrivals() {
 				},
 			}
 			s.orgs[name] = c.org
-			s.act(max(c.day-c.leadAsksAhead, firstDay+4), 9, leadOf(c.org), func() marketplace.Command { return record }, func(id marketplace.ID) {
-				s.arrivals[name] = id
-			})
+			s.act(max(c.day-c.leadAsksAhead, firstDay+4), 9, leadOf(c.org), func() marketplace.Command {
+				record.Facts.Budget = max(c.budget, s.budgetFor(name))
+				return record
+			}, func(id marketplace.ID) { s.arrivals[name] = id })
 		}
 	}
+}
+
+// budgetFor returns a round sum that covers every room that a guest's lead will request.
+func (s *stage) budgetFor(guest string) (budget marketplace.Pence) {
+	const fivePounds = 500
+	for _, p := range s.scripts {
+		if r := s.rooms[p.room]; p.guest == guest {
+			budget = max(budget, (s.rent(r.listed.Area, r.share)/fivePounds+1)*fivePounds)
+		}
+	}
+	return budget
 }
 
 // nameIn returns the name of a person in a cohort.

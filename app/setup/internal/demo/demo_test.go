@@ -34,6 +34,8 @@ func TestDemoIsALivedInSystem(t *testing.T) {
 	t.Run("bookings", func(t *testing.T) { bookings(t, s) })
 	t.Run("rooms", func(t *testing.T) { rooms(t, s) })
 	t.Run("progress", func(t *testing.T) { fourTrustsWithoutStars(t, s) })
+	t.Run("story", func(t *testing.T) { believableStory(t, s) })
+	t.Run("printed paper", func(t *testing.T) { shortPaper(t, s) })
 	t.Run("welcome", func(t *testing.T) { welcome(t, s) })
 	t.Run("ready to travel", func(t *testing.T) { readyToTravel(t, s) })
 	t.Run("matching", func(t *testing.T) { matching(t, s) })

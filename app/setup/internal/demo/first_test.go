@@ -71,8 +71,8 @@ func hostsHaveOnlyAPhone(t *testing.T, s *sqlite.Store) {
 			}
 		}
 	}
-	expect.Equal(t, len(hosts), 9)
-	expect.Equal(t, len(byPhone), 7)
+	expect.Equal(t, len(hosts), 16)
+	expect.Equal(t, len(byPhone), 14)
 }
 
 // chartFor returns the rooms that the chart offers a guest, in its order, and a request that lacks only the room.

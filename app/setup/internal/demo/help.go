@@ -34,6 +34,7 @@ func (s *stage) pastHelp() {
 			pickup.offer, pickup.end, pickup.ended = name+marketplace.OfferPickup.String(), marketplace.PairingDone, c.day+1
 			buddy.offer, buddy.end, buddy.ended = name+marketplace.OfferBuddy.String(), marketplace.PairingEnded, c.day+20
 			buddy.contacts = []int{c.day + 2}
+			s.hadBuddy = append(s.hadBuddy, buddy.guest)
 			s.pair(&pickup, offers)
 			s.pair(&buddy, offers)
 		}

@@ -41,12 +41,15 @@ func (s *stage) welcomeCall(name string, c cohort) marketplace.Command {
 		marketplace.NameTeam{Arrival: id, Role: marketplace.TeamManager, Name: "Claire Denholm", Contact: "07700 900801"},
 		marketplace.TickStep{Arrival: id, Step: marketplace.DayStart, State: marketplace.StepPlanned, On: s.date(c.day + 6)},
 	}
+	if name == "Ngozi Umeh" { // her buddy has finished, and she wants no other
+		all = append(all, marketplace.TickStep{Arrival: id, Step: "buddy_named", State: marketplace.StepDone})
+	}
 	if name != "Kofi Ansah" && name != "Elena Petrova" {
 		pastoral := map[string]string{"RA2": "Frances Doyle", "RTP": "Ruth Hanley", "RTK": "Beth Carver"}[c.org]
 		all = append(all, marketplace.NameTeam{Arrival: id, Role: marketplace.TeamPastoral, Person: s.persons[pastoral], Contact: "07700 900802"})
 	}
 	if c.day < 0 {
-		home := marketplace.NextHome{State: marketplace.HomeFound, From: s.date(c.day + c.nights), Guarantor: marketplace.GuarantorAgreed, Org: c.org}
+		home := marketplace.NextHome{State: marketplace.HomeFound, From: s.date(s.booked[name].leaves()), Guarantor: marketplace.GuarantorAgreed, Org: c.org}
 		if name == "Harpreet Sandhu" {
 			home = marketplace.NextHome{State: marketplace.HomeLooking, Guarantor: marketplace.GuarantorAsked, Org: c.org}
 		}

@@ -28,8 +28,8 @@ func (s *stage) people() {
 			s.houses(),
 		)
 	})
-	for i, h := range demoHosts() {
-		s.host(h, fmt.Sprint("01632 96011", i))
+	for i, h := range append(demoHosts(), briefHosts()...) {
+		s.host(h, fmt.Sprint("01632 960", 110+i))
 	}
 	for _, r := range s.order {
 		if r.host == "" {

@@ -38,8 +38,8 @@ type demoTrust struct {
 
 var demoTrusts = []demoTrust{
 	{"RA2", 9, "raaar", "aggar" + "gaggaggga" + "ggag", 5200, [3]int{15, 12, 9}, "relocation", "data", -5},
-	{"RTP", 7, "raara", "aagaa" + "gaaaaggra" + "gaaa", 5600, [3]int{16, 15, 13}, "career", "contact", 30},
-	{"RTK", 8, "agaaa", "ggaag" + "ggagggaag" + "gggr", 4400, [3]int{12, 12, 11}, "pay", "welcome", 45},
+	{"RTP", 8, "raara", "aagaa" + "gaaaaggra" + "gaaa", 5600, [3]int{16, 15, 13}, "career", "contact", 30},
+	{"RTK", 10, "agaaa", "ggaag" + "ggagggaag" + "gggr", 4400, [3]int{12, 12, 11}, "pay", "welcome", 45},
 	{"RXX", 6, "raara", "rrara" + "aarraarra" + "arar", 3000, [3]int{17, 19, 21}, "pay", "belonging", 60},
 }
 
@@ -81,7 +81,7 @@ func (s *stage) progress() {
 	for _, c := range largerCohorts() {
 		if c.day > firstDay/2 { // pastHelp covers the first half of the year
 			s.earlierHelp(c, marketplace.OfferPickup, "A minibus from Heathrow", c.people)
-			s.earlierHelp(c, marketplace.OfferBuddy, "A buddy for your first weeks", c.people[:3])
+			s.earlierHelp(c, marketplace.OfferBuddy, "A buddy for your first weeks", c.people[:5])
 			s.earlierHelp(c, marketplace.OfferMentor, "A mentor for new nurses", c.people[2:5])
 			s.earlierHelp(c, marketplace.OfferSIM, "Help setting up your phone", c.people[2:5])
 		}
@@ -142,23 +142,46 @@ func (s *stage) earlierSupport(t demoTrust) marketplace.Command {
 			continue
 		}
 		for _, person := range c.people {
-			j, err := s.founder.store.Journey(s.ctx, s.arrivals[nameIn(person)])
+			name := nameIn(person)
+			j, err := s.founder.store.Journey(s.ctx, s.arrivals[name])
 			if err != nil {
 				return failed{err}
 			}
 			n++
-			for _, step := range j.Steps {
-				i := slices.IndexFunc(assess.CoverSteps, func(c assess.Choice) bool { return c.Key == step.Key })
-				given := i >= 0 && (3*n+i)%10 < t.ticked+i%3/2
-				recent := step.Due >= s.date(-30) && step.Due <= s.today // would be a task on Home
-				expected := recent || step.Key == catchup.First          // so would the first call, however late
-				if (given || expected) && !step.Answered() && !j.Stopped {
-					all.Commands = append(all.Commands, j.Tick(step.Key, marketplace.StepDone, min(step.Due, j.Today)))
+			if j.Stopped {
+				continue
+			}
+			all.Commands = append(all.Commands, s.earlierTicks(t, &j, n, slices.Contains(s.hadBuddy, name))...)
+			if name != "Rahim Safi" { // whose lead has a task to find out
+				home := marketplace.NextHome{State: marketplace.HomeFound, From: s.date(c.day + c.nights), Guarantor: marketplace.GuarantorNotNeeded}
+				if p := s.booked[name]; p != nil {
+					home.From = s.date(p.leaves())
 				}
+				all.Commands = append(all.Commands, marketplace.PlanNextHome{Arrival: s.arrivals[name], Home: home})
 			}
 		}
 	}
 	return all
+}
+
+// earlierTicks ticks the trust's usual share of steps for its nth guest.
+func (s *stage) earlierTicks(t demoTrust, j *marketplace.Journey, n int, hadBuddy bool) (ticks []marketplace.Command) {
+	for _, step := range j.Steps {
+		i := slices.IndexFunc(assess.CoverSteps, func(c assess.Choice) bool { return c.Key == step.Key })
+		given, state := i >= 0 && (3*n+i)%10 < t.ticked+i%3/2, marketplace.StepDone
+		if step.Key == "buddy_named" { // only one trust left people without a buddy who wanted one
+			given = hadBuddy || t.pledgeItem != "belonging"
+		}
+		if strings.HasPrefix(step.Key, "buddy_") && !hadBuddy {
+			state = marketplace.StepNotNeeded
+		}
+		recent := step.Due >= s.date(-30) && step.Due <= s.today // would be a task on Home
+		expected := recent || step.Key == catchup.First          // so would the first call, however late
+		if (given || expected) && !step.Answered() {
+			ticks = append(ticks, j.Tick(step.Key, state, min(step.Due, j.Today)))
+		}
+	}
+	return ticks
 }
 
 // earlierHelp has one volunteer help several people of a cohort, and then close the offer.
@@ -171,6 +194,9 @@ func (s *stage) earlierHelp(c cohort, kind marketplace.OfferKind, title string, 
 		return marketplace.MakeOffer{Facts: facts, Title: title}
 	}, func(id marketplace.ID) { offer = id })
 	for _, person := range people {
+		if kind == marketplace.OfferBuddy {
+			s.hadBuddy = append(s.hadBuddy, nameIn(person))
+		}
 		var pairing marketplace.ID
 		s.founderActs(c.day-7, 10, func() marketplace.Command {
 			ask := marketplace.AskVolunteer{Offer: offer, Arrival: s.arrivals[nameIn(person)]}

@@ -5,9 +5,13 @@ package demo_test
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
+	"settle.example/settle/internal/feature/support"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/pdftest"
+	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assess"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/sqlite"
@@ -26,12 +30,49 @@ func fourTrustsWithoutStars(t *testing.T, s *sqlite.Store) {
 		expect.Lacks(t, fmt.Sprint(section.Table), report.Star, section.Heading)
 	}
 	for _, section := range paper.Sections[paper.Front:] {
-		if section.Heading != "Guest safety" && section.Heading != "Support arranged" { // 6 months have too few people for these
+		if !slices.Contains([]string{"Guest safety", "Support arranged", "Homes and calls"}, section.Heading) { // 6 months have too few people for these
 			expect.Lacks(t, fmt.Sprint(section.Table), report.Star, section.Heading)
 		}
 	}
 	tables := paper.Sections[paper.Front:]
 	guestSafety := tables[slices.IndexFunc(tables, func(s report.Section) bool { return s.Heading == "Guest safety" })]
-	expect.Contains(t, guestSafety.Paragraphs[0], "fewer than 8 approved hosts") // a stopped host does not count
+	expect.Contains(t, guestSafety.Paragraphs[0], "about 15 approved hosts")
 	expect.Equal(t, fmt.Sprint(guestSafety.Table.Rows[2]), "[Guests who felt safe 100% 100%]")
+}
+
+func believableStory(t *testing.T, s *sqlite.Store) {
+	ctx, budgets := t.Context(), map[marketplace.ID]marketplace.Pence{}
+	arrivals, err := s.Arrivals(ctx, marketplace.ArrivalFilter{Limit: 500})
+	expect.NoError(t, err)
+	for _, a := range arrivals {
+		budgets[a.Arrival] = a.Budget
+	}
+	stays, err := s.Stays(ctx, marketplace.NightsFilter{})
+	expect.NoError(t, err)
+	for _, stay := range stays {
+		expect.AtMost(t, stay.Week, budgets[stay.Persons[0]], stay.Guest)
+		expect.Equal(t, stay.HostID.IsZero(), stay.Supply != marketplace.SupplyHome, stay.Title)
+	}
+	people, err := s.Arrived(ctx, support.Filter{Landed: marketplace.Range{To: marketplace.DateOf(demoNow)}, Detail: support.Steps})
+	expect.NoError(t, err)
+	expect.Len(t, people.Where(func(p *support.Person) bool { return !p.Unhoused.IsZero() }), 1)
+	for _, p := range people.With("buddy_named", support.Received) {
+		help, err := s.Pairings(ctx, marketplace.PairingFilter{Arrival: p.Arrival})
+		expect.NoError(t, err)
+		expect.Equal(t, slices.ContainsFunc(help, func(h marketplace.PairingRow) bool { return h.Kind == marketplace.OfferBuddy }), true, p.Landed)
+	}
+}
+
+func shortPaper(t *testing.T, s *sqlite.Store) {
+	p, err := assess.Read(t.Context(), s, demoNow)
+	expect.NoError(t, err)
+	for _, months := range []int{3, 6, 12} {
+		paper, err := p.PrintedPaper(t.Context(), assess.PaperPeriod{Months: months})
+		expect.NoError(t, err)
+		expect.Equal(t, paper.Practice, true)
+		expect.Lacks(t, fmt.Sprint(paper.Sections), "too few rooms")
+		var pdf strings.Builder
+		expect.NoError(t, report.WritePDF(&pdf, paper))
+		expect.AtMost(t, len(pdftest.Pages(t, pdf.String())), 5)
+	}
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
+	"sync"
 
 	"settle.example/settle/internal/rename"
 	"settle.example/settle/marketplace"
@@ -78,7 +79,7 @@ func (s *stage) ownContacts() {
 
 // prepareRoles gives the roles' computers every change and photo, and takes them off the network.
 func (s *stage) prepareRoles() error {
-	err := s.founder.store.SetSetting(s.ctx, offlineSetting, "yes")
+	err := errors.Join(s.founder.store.SetSetting(s.ctx, offlineSetting, "yes"), s.copyToRoles())
 	for _, r := range demoRoles {
 		p := s.players[r.name]
 		err = errors.Join(err, s.syncStores(p), p.store.SetSetting(s.ctx, offlineSetting, "yes"))
@@ -88,6 +89,17 @@ func (s *stage) prepareRoles() error {
 	}
 	entries, errEntries := s.founderEntries()
 	return errors.Join(err, errEntries, s.founder.store.SetSetting(s.ctx, answeredSetting, entries))
+}
+
+// copyToRoles gives them the founder's entries all at once, because some are months behind.
+func (s *stage) copyToRoles() error {
+	var copying sync.WaitGroup
+	errs := make([]error, len(demoRoles))
+	for i, r := range demoRoles {
+		copying.Go(func() { errs[i] = s.copyEntries(s.founder, s.players[r.name]) })
+	}
+	copying.Wait()
+	return errors.Join(errs...)
 }
 
 // keepRoles moves the closed stores into the founder's folder.

@@ -80,6 +80,22 @@ func demoHosts() []demoHost {
 	}
 }
 
+// briefHosts each have one room, with a short listing.
+func briefHosts() []demoHost {
+	host := func(name, org, address string) demoHost {
+		return demoHost{name: name, org: org, address: address, adults: 2, languages: []string{"en"}, door: "Ring the front doorbell.", lodgers: 1}
+	}
+	return []demoHost{
+		host("Fiona Garland", "RA2", "8 Kingpost Close, Burpham"),
+		host("Martin Ellery", "RA2", "22 Priors Croft, Old Woking"),
+		host("Paula Denton", "RTP", "31 Meadow Walk, Horley"),
+		host("Anita Desai", "RTP", "12 Signal Terrace, Redhill"),
+		host("Gillian Frost", "RTP", "4 Windmill Cottages, Reigate"),
+		host("Teresa Quinn", "RXX", "17 Mill Pond Way, Leatherhead"),
+		host("Janet Okoro", "RXX", "9 Paddock Rise, Epsom"),
+	}
+}
+
 func demoRooms() []demoRoom {
 	return []demoRoom{
 		{key: "attic", host: founderName, org: "RA2", outcode: "GU1", share: 88, title: "Sunny attic room, ten minutes' walk to the hospital bus", about: "A large attic room " +
@@ -142,17 +158,17 @@ func demoRooms() []demoRoom {
 		{key: "farnham", org: "RXX", supply: trustOwned, outcode: "GU2", share: 76, title: "Staff flat at Farnham Road: room A", about: "A flat for 3 " +
 			"people, just behind the hospital. The town centre is a short walk down the hill.", bed: single, bath: common, features: basics | marketplace.Lock | marketplace.Desk, look: "6a"},
 
-		{key: "m1", org: "RA2", outcode: "GU4", share: 75, title: "Double room in Burpham", bed: double, bath: common, features: basics | marketplace.Parking, look: "3b"},
+		{key: "m1", host: "Fiona Garland", org: "RA2", outcode: "GU4", share: 75, title: "Double room in Burpham", bed: double, bath: common, features: basics | marketplace.Parking, look: "3b"},
 		{key: "m2", org: "RA2", outcode: "GU21", share: 77, title: "Room in Woking, close to the station", bed: double, bath: common, features: basics | marketplace.TrainNearby, look: "5a"},
-		{key: "m3", org: "RA2", outcode: "GU22", share: 82, title: "Loft room in Old Woking", bed: double, bath: private, features: basics | marketplace.Desk, look: "1c"},
+		{key: "m3", host: "Martin Ellery", org: "RA2", outcode: "GU22", share: 82, title: "Loft room in Old Woking", bed: double, bath: private, features: basics | marketplace.Desk, look: "1c"},
 		{key: "m4", org: "RA2", outcode: "GU3", share: 70, title: "Room in Normandy village, car needed", bed: single, bath: common, features: basics | marketplace.Parking | marketplace.Garden, look: "6b"},
-		{key: "m5", org: "RTP", outcode: "RH6", share: 80, title: "Room in Horley, ten minutes from Gatwick", bed: double, bath: common, features: basics | marketplace.TrainNearby, look: "2c"},
+		{key: "m5", host: "Paula Denton", org: "RTP", outcode: "RH6", share: 80, title: "Room in Horley, ten minutes from Gatwick", bed: double, bath: common, features: basics | marketplace.TrainNearby, look: "2c"},
 		{key: "m6", org: "RTP", outcode: "RH4", share: 84, title: "Room in Dorking with a view of the hills", bed: double, bath: common, features: basics | marketplace.Garden, look: "3c"},
-		{key: "m7", org: "RTP", outcode: "RH1", share: 72, title: "Single room near Redhill station", bed: single, bath: common, features: basics | marketplace.TrainNearby | marketplace.Lock, look: "4a"},
-		{key: "heath", org: "RTP", outcode: "RH2", share: 83, title: "Quiet room on the heath, near the East Surrey bus", bed: single, bath: private, features: quiet | marketplace.Garden, look: "6b"},
+		{key: "m7", host: "Anita Desai", org: "RTP", outcode: "RH1", share: 72, title: "Single room near Redhill station", bed: single, bath: common, features: basics | marketplace.TrainNearby | marketplace.Lock, look: "4a"},
+		{key: "heath", host: "Gillian Frost", org: "RTP", outcode: "RH2", share: 83, title: "Quiet room on the heath, near the East Surrey bus", bed: single, bath: private, features: quiet | marketplace.Garden, look: "6b"},
 		{key: "m9", org: "RTK", outcode: "KT13", share: 71, title: "Room in Weybridge with its own bathroom", bed: double, bath: private, features: quiet, look: "1a"},
-		{key: "m10", org: "RXX", outcode: "KT22", share: 73, title: "Room near Leatherhead leisure centre", bed: single, bath: common, features: basics, look: "2a"},
-		{key: "m11", org: "RXX", outcode: "KT18", share: 79, title: "Room by Epsom Downs", bed: double, bath: common, features: basics | marketplace.Garden, look: "6c"},
+		{key: "m10", host: "Teresa Quinn", org: "RXX", outcode: "KT22", share: 73, title: "Room near Leatherhead leisure centre", bed: single, bath: common, features: basics, look: "2a"},
+		{key: "m11", host: "Janet Okoro", org: "RXX", outcode: "KT18", share: 79, title: "Room by Epsom Downs", bed: double, bath: common, features: basics | marketplace.Garden, look: "6c"},
 		{key: "m12", org: "RDU", outcode: "GU16", share: 78, title: "Room in Frimley, walk to the hospital", bed: double, bath: common, features: basics | marketplace.Lock, look: "3a"},
 	}
 }

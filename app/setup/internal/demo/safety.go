@@ -34,6 +34,9 @@ func (s *stage) approvals() {
 	approve(start, shownCoordinator, all, start, founderName) // who cannot approve herself
 	approve(start, founderName, usual.Host, start-20, "Joan Whitfield", "Imran Siddiqui", "Beth Carver", "Hazel Trent")
 	approve(start, founderName, usual.Host, start-6, "Lucy Amankwah")
+	for _, h := range briefHosts() {
+		approve(start, founderName, usual.Host, start-6, h.name)
+	}
 	approve(start, founderName, all, start-6, "Ruth Hanley")
 	approve(start, founderName, usual.Volunteer, start, otherLead)
 	// These two were checked before the scheme moved to Settle.
@@ -78,7 +81,7 @@ func (s *stage) answers() {
 		default:
 			say(marketplace.SideGuest, safety.GoingWell, yes)
 		}
-		if host != "" && day > firstDay/2 {
+		if host != "" && day > firstDay/4 {
 			say(marketplace.SideHost, safety.GoingWell, yes)
 		}
 	}

@@ -32,6 +32,8 @@ type stage struct {
 	orgs     map[string]string // each guest's organisation
 	arrivals map[string]marketplace.ID
 	booked   map[string]*bookingScript // each guest's last booking
+	hadBuddy []string                  // of the earlier guests
+	scripts  []*bookingScript
 	events   []event
 }
 

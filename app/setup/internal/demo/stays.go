@@ -50,7 +50,7 @@ func (s *stage) bookingScripts() []*bookingScript {
 		{guest: "Rowena Santos", room: "tannery", from: -174, nights: 42, until: declined, then: marketplace.ReasonNotSuitable},
 		{guest: "Amina Diallo", room: "colliers", from: -118, nights: 42, asked: -152, until: released},
 
-		{guest: "Marisol Dizon", room: "m4", from: -338, nights: 42, asked: -360, until: leavesEarly, late: 12, then: marketplace.ReasonFoundOwnHome},
+		{guest: "Marisol Dizon", room: "m1", from: -338, nights: 42, asked: -360, until: leavesEarly, late: 12, then: marketplace.ReasonFoundOwnHome},
 		{guest: "Hina Qureshi", room: "heath", from: -199, nights: 56, until: guestCancels, then: marketplace.ReasonArrivalCancelled},
 		{guest: "Marta Kowal", room: "crouch2", from: -140, nights: 28, until: noShow},
 		{guest: "Grace Phiri", room: "colliers2", from: -118, nights: 42, until: leavesEarly, late: 9, then: marketplace.ReasonFoundOwnHome},
@@ -138,6 +138,9 @@ func (p *bookingScript) dates(s *stage) marketplace.Range {
 	return marketplace.Range{From: s.date(p.from), To: s.date(p.from + p.nights)}
 }
 
+// leaves returns the day on which the guest moves out.
+func (p *bookingScript) leaves() int { return p.from + p.nights + p.extend - p.late }
+
 // vacant returns the first room near a trust that nobody has for the dates.
 func (s *stage) vacant(org string, dates marketplace.Range, taken map[string][]marketplace.Range) string {
 	for _, key := range demoNear[org] {
@@ -154,6 +157,7 @@ func (s *stage) vacant(org string, dates marketplace.Range, taken map[string][]m
 
 // plan schedules a booking's steps.
 func (s *stage) plan(p *bookingScript) {
+	s.scripts = append(s.scripts, p)
 	r := s.rooms[p.room]
 	lead, host := leadOf(s.orgs[p.guest]), hostOf(r)
 	if p.until == inConflict { // which takes 2 computers
@@ -215,6 +219,9 @@ func (s *stage) plan(p *bookingScript) {
 		return
 	case noShow:
 		step(p.from+1, 11, lead, func() marketplace.Command { return marketplace.MarkNoShow{Booking: p.booking} })
+		step(p.from+1, 12, lead, func() marketplace.Command {
+			return marketplace.CloseArrival{Arrival: s.arrivals[p.guest], Reason: marketplace.ReasonArrivalCancelled}
+		})
 		return
 	}
 	s.stay(p, lead, host)

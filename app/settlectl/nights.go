@@ -30,7 +30,7 @@ func (c *nightsCmd) Run(e *env) error {
 		if len(whole) > 0 {
 			l.Whole = whole[0]
 		}
-		if c.Format != "csv" {
+		if c.Format != "csv" && l.MayShowSupply() {
 			if l.Supply, err = s.Nights(e.ctx, marketplace.NightsFilter{From: f.From, To: f.To, By: marketplace.BySupply}); err != nil {
 				return err
 			}

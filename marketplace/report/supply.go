@@ -55,8 +55,14 @@ func (l Ledger) InStaffHomes() Cell {
 	return Text("At least " + nights.String())
 }
 
+// MayShowSupply reports whether the nights in staff homes can be given beside the rows. Beside a university's row, for
+// example, they could reveal a hidden one.
+func (l Ledger) MayShowSupply() bool {
+	return l.Internal || l.By == 0 || l.By == marketplace.ByMonth || l.By == marketplace.BySupply
+}
+
 func (l Ledger) staffHomesSentence() string {
-	if len(l.Supply) == 0 || l.By&marketplace.BySupply != 0 || l.InStaffHomes() == Suppressed() {
+	if len(l.Supply) == 0 || !l.MayShowSupply() || l.InStaffHomes() == Suppressed() {
 		return ""
 	}
 	return "Nights slept in staff homes: " + l.InStaffHomes().String() + "."

@@ -1,6 +1,7 @@
 package report_test
 
 import (
+	"fmt"
 	"math/rand/v2"
 	"testing"
 
@@ -52,4 +53,12 @@ func TestNoSmallKindOfSupplyFollowsFromTheOthers(t *testing.T) {
 		}
 		expect.Equal(t, stars != 1 && isSafe(hidden), true, guests)
 	}
+}
+
+func TestStaffHomesAreNotGivenBesideOrganisations(t *testing.T) {
+	l := bySupply([4]int{20, 0, 8})
+	l.Org = func(code string) string { return code }
+	expect.Contains(t, fmt.Sprint(report.Nights(l).Sections), "staff homes: 200.")
+	l.By = marketplace.ByHostOrg
+	expect.Lacks(t, fmt.Sprint(report.Nights(l).Sections), "staff homes")
 }

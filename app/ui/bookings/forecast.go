@@ -42,8 +42,7 @@ func (s *screen) forecastView(outlook shortage.Outlook, hiddenRooms string) fyne
 		}
 	}
 	answer.Add(xwidget.NewText(xwidget.Caption, "Settle counts one room for each person, within "+measure.Miles(cohort.UsualKM)+
-		" of their workplace. A room may not suit them, or cover their whole stay. Empty rooms are not counted during "+
-		"their host’s notice period. Use “Find beds” to check."))
+		" of their workplace. A room may not suit them, or cover their whole stay. Use “Find beds” to check."))
 	page.Add(xwidget.NewTitledCard(headline, answer))
 	page.Add(xwidget.NewPlainCard(monthsTable(outlook.Months)))
 	return page

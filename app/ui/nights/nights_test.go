@@ -109,7 +109,7 @@ func TestNightsShowsTheWholeTheMonthsAndTheTable(t *testing.T) {
 	desk := uitest.New(t)
 	uitest.Shot(t, desk, "nights", nights.New(desk, &data{}, ui.To(ui.PageNights)))
 	uitest.Shot(t, desk, "nights-orgs", nights.New(desk, &data{}, ui.To(ui.PageNights).Set("by", "host_org")))
-	for _, want := range []string{"1,480", "930", "320", "1,480 nights of accommodation provided for 61 people from all trusts, with 320 more planned"} {
+	for _, want := range []string{"1,480", "Nights provided in staff homes: 930", "320", "1,480 nights of accommodation provided for 61 people from all trusts, with 320 more planned"} {
 		if !says(desk, want) {
 			t.Errorf("it does not say %q", want)
 		}

@@ -172,7 +172,7 @@ func (s *screen) addUp(ctx context.Context, f marketplace.NightsFilter, by marke
 func (s *screen) show(got figures) {
 	s.got = got
 	s.header.SetTitle("Nights", s.subtitle())
-	s.tiles.set(got.total, got.caveats.Unrecorded.Nights, s.ledger(true).InStaffHomes())
+	s.tiles.set(got.total, got.caveats.Unrecorded.Nights)
 	s.drawChart()
 	s.table.reload()
 	notes := append(report.SavingNotes(got.total, true), marketplace.NotedLaterWords(got.total.NotedLater, s.f.To))
@@ -182,7 +182,8 @@ func (s *screen) show(got figures) {
 	if len(got.rows) > 0 {
 		page.Add(s.table.root)
 	}
-	s.put(page, s.tiles.root, xwidget.NewTitledCard("By month", s.chart))
+	inHomes := xwidget.NewText(xwidget.Strong, "Nights provided in staff homes: "+s.ledger(true).InStaffHomes().String())
+	s.put(page, s.tiles.root, inHomes, xwidget.NewTitledCard("By month", s.chart))
 }
 
 // put shows o under any warnings about the figures. The objects in top come before those warnings.

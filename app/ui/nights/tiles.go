@@ -11,38 +11,31 @@ import (
 	"settle.example/settle/marketplace/report"
 )
 
-// tiles show the totals.
+// tiles show the four totals.
 type tiles struct {
-	slept, homes, planned, rent, saving *xwidget.StatTile
-	root                                fyne.CanvasObject
+	slept, planned, rent, saving *xwidget.StatTile
+	root                         fyne.CanvasObject
 }
 
 func newTiles(s *screen) *tiles {
 	slept := func() {
 		s.open("Nights provided", s.f, func(st *marketplace.Stay) { st.Planned = marketplace.Range{} })
 	}
-	homes := func() {
-		f := s.f
-		f.Supply = marketplace.SupplyHome.String()
-		s.open("Nights in staff homes", f, func(st *marketplace.Stay) { st.Planned = marketplace.Range{} })
-	}
 	planned := func() {
 		s.open("Nights planned", s.f, func(st *marketplace.Stay) { st.Slept = marketplace.Range{} })
 	}
 	t := &tiles{
 		slept:   xwidget.NewStatTile(look.Info, "Nights provided", "–", "", slept),
-		homes:   xwidget.NewStatTile(look.Info, "In staff homes", "–", "", homes),
 		planned: xwidget.NewStatTile(look.Purple, "Nights planned", "–", "agreed for future dates", planned),
 		rent:    xwidget.NewStatTile(look.Neutral, "Rent agreed", "–", "for guests’ stays so far", slept),
 		saving:  xwidget.NewStatTile(look.Success, "Saved", "–", "compared with average rent", slept),
 	}
-	t.root = xwidget.Columns(5, 180, look.PageGap, t.slept, t.homes, t.planned, t.rent, t.saving)
+	t.root = xwidget.Columns(4, 200, look.PageGap, t.slept, t.planned, t.rent, t.saving)
 	return t
 }
 
-func (t *tiles) set(whole marketplace.NightsRow, unrecorded int, inHomes report.Cell) {
+func (t *tiles) set(whole marketplace.NightsRow, unrecorded int) {
 	t.slept.Set(look.Info, xwidget.FormatCount(whole.Nights), cmp.Or(report.NotRecordedYet(unrecorded), "for "+people(whole.People)))
-	t.homes.Set(look.Info, inHomes.String(), "of the nights provided")
 	t.planned.Set(look.Purple, xwidget.FormatCount(whole.Planned), "agreed for future dates")
 	t.rent.Set(look.Neutral, whole.Rent.String(), "for guests’ stays so far")
 	if whole.SavingUnknown() {

@@ -76,7 +76,7 @@ func TestFromARedAnswerToTheBoardPaper(t *testing.T) {
 	submit(d)
 	paper, err := os.ReadFile(d.Pick)
 	expect.NoError(t, err)
-	for _, want := range []string{"We hold no exit interviews.", "Do you know why your international staff stay or leave?", `"rated red">Red`} {
+	for _, want := range []string{"rates itself red for knowing why staff leave", "Do you know why your international staff stay or leave?", `"rated red">Red`} {
 		expect.Contains(t, string(paper), want)
 	}
 }

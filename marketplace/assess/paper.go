@@ -73,7 +73,7 @@ func (p *Progress) BoardPaper(ctx context.Context, wanted PaperPeriod) (report.R
 		r.Sections, r.Notes = append(r.Sections, b.homesSection()), append(r.Notes, homesNote)
 	}
 	if r.Practice {
-		r.Notes = append(r.Notes, report.PracticeMark+".")
+		r.Notes = append(r.Notes, report.PracticeMark)
 	}
 	return r, nil
 }

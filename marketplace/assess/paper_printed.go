@@ -8,8 +8,8 @@ import (
 	"settle.example/settle/marketplace/report"
 )
 
-// maxPledges keeps the printed paper of 4 trusts to 5 pages.
-const maxPledges = 6
+// Limits of the printed paper. It can need more pages for more than 4 trusts.
+const wantedPages, maxPledges = 5, 6
 
 // PrintedPaper is the shorter form of [Progress.BoardPaper], for a PDF or web page. Its first page can be read alone.
 func (p *Progress) PrintedPaper(ctx context.Context, wanted PaperPeriod) (report.Report, error) {
@@ -25,7 +25,7 @@ func (p *Progress) PrintedPaper(ctx context.Context, wanted PaperPeriod) (report
 	front := slices.Concat([]report.Section{b.results(), asksSection(risks), b.risksSection(risks)},
 		b.keyFigures(), b.periods.trendSections(b.chart), leftOutSections(topics))
 	r := b.assemble(front, slices.Insert(topics, 1, topic{sections: b.shortageSections(false)}))
-	r.Title, r.Private = "Rooms and support for international staff", true
+	r.Title, r.Private, r.Pages = "Rooms and support for international staff", true, wantedPages
 	r.Notes = append(r.Notes, "The Excel version also has any offers of help, checklists, evidence and turnover by staff group.")
 	return r.MadeBy(p.me), nil
 }

@@ -46,7 +46,8 @@ func TestEveryPageOfAPracticeDocumentSaysThatItIsMadeUp(t *testing.T) {
 			}
 			var html, csv strings.Builder
 			expect.NoError(t, report.WriteHTML(&html, r))
-			expect.Equal(t, strings.Contains(html.String(), "made up</b>"), practice)
+			expect.Equal(t, strings.Contains(html.String(), report.PracticeMark+"</b>"), practice)
+			expect.Equal(t, strings.Contains(html.String(), `content: "`+report.PracticeMark), practice)
 			expect.NoError(t, report.WriteCSV(&csv, r, report.CSV{}))
 			expect.Lacks(t, csv.String(), "made up")
 		}
@@ -88,5 +89,17 @@ func TestTheLastSectionsOfAFullFrontPageOpenTheNext(t *testing.T) {
 	expect.Len(t, drawn, 2)
 	for page, text := range []string{"Note <this>.", "Meet every flight"} {
 		expect.Equal(t, bytes.Contains(drawn[page], drawnText(text)), true, text)
+	}
+}
+
+func TestTablesAreSplitToKeepWithinTheWantedPages(t *testing.T) {
+	r := withFront(1)
+	long := r.Sections[2]
+	long.Table.Rows = slices.Repeat(long.Table.Rows, 20)
+	r.Sections = append(r.Sections, long, long)
+	for wanted, got := range map[int]int{0: 4, 4: 4, 3: 3} {
+		r.Pages = wanted
+		_, drawn := pages(t, r)
+		expect.Len(t, drawn, got, wanted)
 	}
 }

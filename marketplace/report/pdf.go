@@ -37,25 +37,33 @@ func WritePDF(w io.Writer, r Report) error {
 		r = r.withTexts(font.simplify)
 	}
 	r = font.fit(r)
-	p := newPDF(r, font, "P")
-	if p.widest() > p.width() {
-		p = newPDF(r, font, "L")
-	}
-	if r.Handout > 0 {
-		p.handout()
-	} else {
-		p.AddPage()
-		p.opening()
-		p.crowded = p.PageNo() > 1
-		if r.Front > 0 && len(r.rest()) > 0 && !p.crowded {
-			p.AddPage()
-		}
-		p.remainder()
+	p := layOut(r, font, false)
+	if r.Pages > 0 && p.PageNo() > r.Pages {
+		p = layOut(r, font, true)
 	}
 	if err := p.Error(); err != nil {
 		return fmt.Errorf("could not create the PDF: %w", err)
 	}
 	return p.Output(w)
+}
+
+func layOut(r Report, font *fonts, crowded bool) *pdf {
+	p := newPDF(r, font, "P")
+	if p.widest() > p.width() {
+		p = newPDF(r, font, "L")
+	}
+	p.crowded = crowded
+	if r.Handout > 0 {
+		p.handout()
+		return p
+	}
+	p.AddPage()
+	p.opening()
+	if r.Front > 0 && len(r.rest()) > 0 && p.PageNo() == 1 {
+		p.AddPage()
+	}
+	p.remainder()
+	return p
 }
 
 // pdf writes one report. It embeds the document, which keeps the first error
@@ -67,7 +75,7 @@ type pdf struct {
 	column float64 // above 0 while only this part of the width is used
 
 	pictures int  // so far
-	crowded  bool // the front page ran over, so long tables may be split to save a page
+	crowded  bool // see Report.Pages
 }
 
 // newPDF returns an empty document, portrait (P) or landscape (L).

@@ -114,7 +114,7 @@ func (p *pdf) keptTogether(s Section) float64 {
 	if s.Table != nil && s.Table.Shares != nil {
 		switch height := p.sectionHeight(s); {
 		case p.crowded:
-			return min(height, mostTogether/2)
+			return min(height, p.sectionHeight(Section{Paragraphs: s.Paragraphs})+1.5*least)
 		case height <= mostTogether:
 			return max(least, height)
 		}
@@ -174,6 +174,9 @@ func (p *pdf) table(t *Table) {
 
 // rowPad returns the space above and below a cell. A report with a front page has many tables, so its rows are closer.
 func (p *pdf) rowPad() float64 {
+	if p.crowded {
+		return cellPad / 4
+	}
 	if p.report.Front > 0 {
 		return cellPad / 2
 	}

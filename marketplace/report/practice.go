@@ -3,7 +3,7 @@ package report
 import "settle.example/settle/marketplace"
 
 // PracticeMark is on every page of a practice system's PDFs and web pages, which can name real trusts.
-const PracticeMark = "Practice: everything here is made up"
+const PracticeMark = "Practice only. Everything here is made up."
 
 const privateMark = "For a private meeting"
 

@@ -49,6 +49,7 @@ type Report struct {
 
 	Practice bool // a PDF or web page carries [PracticeMark]
 	Private  bool // a PDF or web page says that it is for a private meeting
+	Pages    int  // if above 0, a PDF that would be longer has closer rows, and splits its tables
 }
 
 // Section is one part of a report. A part may be missing.

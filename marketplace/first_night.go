@@ -87,6 +87,14 @@ func (b *Booking) FirstNight(v View) FirstNight {
 	return FirstNightOf(b.Dates, guests...)
 }
 
+// DayAtDoor returns the day on which the guests reached the room, if rent counts from a night that may be another.
+func (f FirstNight) DayAtDoor(night Date, lands Instant) Date {
+	if night == f.On {
+		return f.AtDoor
+	}
+	return DayAtDoor(night, lands)
+}
+
 // ForHost says when rent starts. It is empty if the guest comes on the first night.
 func (f FirstNight) ForHost() string {
 	switch {

@@ -59,10 +59,7 @@ func (s *Stay) FirstNight() marketplace.Date { return s.First().On }
 
 // AtDoor returns the day on which the guests reached the room, if rent counts from a night.
 func (s *Stay) AtDoor(night marketplace.Date) marketplace.Date {
-	if first := s.First(); first.On == night {
-		return first.AtDoor
-	}
-	return marketplace.DayAtDoor(night, s.Lands())
+	return s.First().DayAtDoor(night, s.Lands())
 }
 
 // isOwn reports whether the reader is the host. No doubt may show them that their guest is unhappy or means to leave.
@@ -185,7 +182,7 @@ func silence(j *marketplace.Journey) string {
 
 func (s *Stay) newsDoubt() string {
 	isEmail := func(n diary.Note) bool { return n.Email.Booking == s.Booking }
-	isDue := func(n diary.Note) bool { return n.Due <= s.Now.Date() && s.hasGuest(n.About) }
+	isDue := func(n diary.Note) bool { return n.Due <= s.Now.Date() && s.isUnphoned(n.About) }
 	isForLead := func(m marketplace.UnreadMessage) bool { return m.Booking == s.Booking && m.To == marketplace.SideGuest }
 	hasWritten := func(j *marketplace.Journey) bool { return slices.ContainsFunc(j.Messages, mayChangeStay) }
 	switch {
@@ -201,6 +198,11 @@ func (s *Stay) newsDoubt() string {
 		return "A reminder about the guest is due."
 	}
 	return ""
+}
+
+// isUnphoned is true of a guest until a call since the stay began, when a lead would have heard if they were not there.
+func (s *Stay) isUnphoned(id marketplace.ID) bool {
+	return slices.ContainsFunc(s.Journeys, func(j *marketplace.Journey) bool { return j.Arrival == id && j.Called < s.FirstNight() })
 }
 
 func (s *Stay) hasGuest(id marketplace.ID) bool {

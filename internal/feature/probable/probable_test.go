@@ -101,6 +101,7 @@ func notIn(by m.Date) edit {
 
 func tries(n int) edit         { return journey(func(j *m.Journey) { j.Tries.Count = n }) }
 func heard(on m.Date) edit     { return journey(func(j *m.Journey) { j.Heard = on }) }
+func called(on m.Date) edit    { return journey(func(j *m.Journey) { j.Called = on }) }
 func closed(k *known)          { k.guest.Closed = true }
 func shared(k *known)          { k.sharer = m.Arrival{ID: other, Facts: m.ArrivalFacts{At: landing}} }
 func readByTheHost(k *known)   { k.Reader = host }
@@ -182,6 +183,9 @@ func TestDoubts(t *testing.T) {
 		"the host's message":               {message(m.SideGuest), "message"},
 		"one that the host has not read":   {message(m.SideHost), ""},
 		"a reminder":                       {reminder(diary.Note{About: guest, Due: nights.From + 40}), "reminder"},
+		"one after a call in the stay":     {all(reminder(diary.Note{About: guest}), called(nights.From)), ""},
+		"one after a call before it":       {all(reminder(diary.Note{About: guest}), called(nights.From-1)), "reminder"},
+		"a message after a call":           {all(message(m.SideGuest), called(nights.From)), "message"},
 		"one for tomorrow":                 {reminder(diary.Note{About: guest, Due: nights.From + 41}), ""},
 		"one about someone else":           {reminder(diary.Note{About: other, Due: nights.From}), ""},
 		"an incident in the stay":          {incident(safety.Incident{Booking: booking}), "incident"},

@@ -149,6 +149,22 @@ func TestOnlyWhatIsAnsweredIsSaved(t *testing.T) {
 	uitest.Lacks(t, s.open(s.lead, catchup.First), "airport", "feel safe")
 }
 
+func TestKeptDatesAreWhatACallRecords(t *testing.T) {
+	s := newStay(t, -5)
+	guest, err := s.lead.ArrivalDetail(t.Context(), s.ada)
+	expect.NoError(t, err)
+	late := guest.Seen().Facts
+	late.At += 7 * 24 * 3600
+	s.Do(s.lead, m.ChangeArrival{Arrival: s.ada, Facts: late})
+	s.Do(s.lead, m.Arrange{Arrival: s.ada, Gap: m.GapAstray})
+	s.Now = s.Now.AddDate(0, 0, 13)
+	uitest.Wants(t, s.open(s.lead, catchup.First), "Have they moved in with Beth Carver?",
+		"Rent counts from "+s.nights.From.Time().Format("2 January"), "right to rent on "+late.At.Date().Time().Format("2 January"))
+	s.answer("moved in", "Yes")
+	expect.Equal(t, s.save(), true)
+	expect.Equal(t, s.booked().ArrivedOn, s.nights.From)
+}
+
 func TestSafetyIsSavedOnceWhateverElseIsRefused(t *testing.T) {
 	s := newStay(t, 2)
 	s.open(s.lead, catchup.First)

@@ -154,7 +154,12 @@ func (f *form) askMovingIn() {
 	if host := f.booking().HostName; host != "" {
 		where = "in with " + host
 	}
-	q := ask(f, "Did they move "+where+" on "+dayAndMonth(f.call.AtDoor())+"?", "", options...)
+	label := "Did they move " + where + " on " + dayAndMonth(f.call.AtDoor()) + "?"
+	if f.call.Planned.Kept {
+		label = "Have they moved " + where + "?"
+		options = slices.DeleteFunc(slices.Clone(options), func(o option[outcome]) bool { return o.value == anotherDay })
+	}
+	q := ask(f, label, f.call.Planned.AsAgreed(), options...)
 	q.warn(notYet, "Check that they have somewhere to sleep tonight. When you save, the booking will open so that you can change its dates.")
 	q.warn(never, "The booking will end, and the host will be told. Check that they have somewhere to sleep tonight.")
 	field, day := f.dayOf(q, "First night", f.call.FirstNight)

@@ -60,6 +60,7 @@ type Call struct {
 
 	Stay          marketplace.JourneyBed // zero if there is no host to ask about
 	FirstNight    marketplace.Date       // the recorded one, or else the probable one
+	Planned       marketplace.FirstNight
 	MovingIn      bool
 	RightToRent   bool
 	Leaving       bool

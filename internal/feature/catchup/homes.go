@@ -57,8 +57,8 @@ func (c *Call) hasBegun(b marketplace.JourneyBed) bool {
 }
 
 func (c *Call) askAbout(stay marketplace.JourneyBed) {
-	c.Stay = stay
-	c.FirstNight = cmp.Or(c.Stay.ArrivedOn, marketplace.ProbableFirstNight(c.Stay.Dates, c.Journey.Lands))
+	c.Stay, c.Planned = stay, marketplace.FirstNightFor(stay.Dates, c.Journey)
+	c.FirstNight = cmp.Or(c.Stay.ArrivedOn, c.Planned.On)
 	if !isOpen(stay) || !c.hasBegun(stay) {
 		return
 	}

@@ -26,7 +26,8 @@ func (c *Call) Complete(v marketplace.View) error {
 	c.Unchecked = nil
 	booking, ok := room.BookingByID(c.Stay.Booking)
 	if ok && c.MovingIn && c.Stay.Shared { // a sharer may have landed first
-		c.FirstNight = booking.ProbableFirstNight(v)
+		c.Planned = booking.FirstNight(v)
+		c.FirstNight = c.Planned.On
 	}
 	if ok && c.RightToRent {
 		for _, check := range booking.AdultChecks(c.Journey.Today) {
@@ -49,7 +50,7 @@ func (c *Call) Complete(v marketplace.View) error {
 
 // AtDoor returns the day on which the guest reached the room, or was due to.
 func (c *Call) AtDoor() marketplace.Date {
-	return min(marketplace.DayAtDoor(c.FirstNight, c.Journey.Lands), c.Journey.Today)
+	return min(c.Planned.DayAtDoor(c.FirstNight, c.Journey.Lands), c.Journey.Today)
 }
 
 // BlankAnswers returns the 3 questions, unanswered.

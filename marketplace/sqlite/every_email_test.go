@@ -25,6 +25,7 @@ import (
 	packs "settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/reply"
+	"settle.example/settle/marketplace/today"
 )
 
 var emailFolder = flag.String("emails", "", "a folder in which TestEveryEmail keeps its emails")
@@ -130,6 +131,9 @@ func (b *postbag) delayedAndExtendedStay() {
 	b.dates.To += 24
 	b.post("longer", m.ProposeChange{Booking: b.booking, Side: m.SideGuest, Dates: b.dates})
 	b.post("extended", m.AnswerChange{Booking: b.booking, Agree: true})
+	tasks := sure(b.lead.Agenda(b.t.Context(), today.Query{Every: true, Limit: 50})).Tasks
+	update := slices.IndexFunc(tasks, func(t m.Task) bool { return t.Kind == "send_update" })
+	expect.Contains(b.t, tasks[update].Detail, "Their share of the rent now comes to £360.")
 	b.postPack("You pay rent from 11 January", "You pay your host: £360", "£105 a week")
 }
 

@@ -268,3 +268,13 @@ func (a *asking) isOnlyRoom(ctx context.Context, room, host marketplace.ID) (boo
 	others, err := a.ids(ctx, "SELECT id FROM room WHERE (host = ?1 OR owner = ?1) AND id <> ?2 LIMIT 1", host, room)
 	return len(others) == 0, err
 }
+
+// GuestShare is zero if no payer is recorded.
+func (s *taskSource) GuestShare(booking, guest marketplace.ID) marketplace.Pence {
+	pay, err := s.a.whoPays(s.ctx, booking)
+	if s.keep(err); !pay.Recorded() {
+		return 0
+	}
+	_, own := pay.For(guest).Parts()
+	return own.Rent
+}

@@ -84,6 +84,7 @@ func (r *reader) whoPays(booking marketplace.ID) string {
 // changeSource is a [Source] that can price a proposed change.
 type changeSource interface {
 	TermsAfter(booking marketplace.ID, c *marketplace.BookingChange) payment.Proposal
+	GuestShare(booking, guest marketplace.ID) marketplace.Pence
 }
 
 // termsAfter says what the rent would be after a change, and who would pay it.
@@ -94,6 +95,20 @@ func (r *reader) termsAfter(booking marketplace.ID, c taskrows.Change) string {
 	}
 	change := marketplace.BookingChange{RentFrom: c.RentFrom, Facts: marketplace.ChangeProposed{Dates: c.Dates, Week: c.Week}}
 	return payment.InSentences(src.TermsAfter(booking, &change).InBrief()...)
+}
+
+// guestShare follows another sentence. It is empty if the guest pays nothing.
+func (r *reader) guestShare(j *marketplace.Journey) string {
+	var share marketplace.Pence
+	if src, ok := r.Source.(changeSource); ok {
+		for _, stay := range j.Stays() {
+			share += src.GuestShare(stay.Booking, j.Arrival)
+		}
+	}
+	if share == 0 {
+		return ""
+	}
+	return " Their share of the rent now comes to " + payment.Pounds(share) + "."
 }
 
 // stillToCome reports whether a delayed guest has yet to arrive, so that nobody is asked whether they did.

@@ -1,6 +1,7 @@
 package arrival
 
 import (
+	"cmp"
 	"context"
 	"strings"
 
@@ -21,7 +22,12 @@ import (
 func (s *screen) recordActions(d marketplace.ArrivalDetail) (all []*xwidget.Button) {
 	add := func(text string, do func()) { all = append(all, xwidget.NewButton(xwidget.Quiet, text, do)) }
 	if src, ok := s.data.(safety.Source); ok {
-		add("Report a problem", func() { safetyforms.Report(s.desk, src, s.problem(), nil) })
+		for _, home := range s.homesToChooseFrom() {
+			add("Report a problem (staying with "+home.name+")", func() { safetyforms.Report(s.desk, src, s.problem(home.booking), nil) })
+		}
+		if all == nil {
+			add("Report a problem", func() { safetyforms.Report(s.desk, src, s.problem(cmp.Or(s.stay.latest, d.Booking)), nil) })
+		}
 	}
 	if d.Flight != "" || d.Airport != "" {
 		add("Copy flight details", s.copyFlight)

@@ -86,13 +86,10 @@ func (s *screen) stayQuestions() fyne.CanvasObject {
 		return ui.CompactButton(xwidget.Secondary, label, func() { safetyforms.Ask(s.desk, src, answers, nil) })
 	}
 	var buttons []fyne.CanvasObject
-	call := catchup.Of(&s.journey, marketplace.DayHeard, s.desk.Me().Person)
-	for i, name := range call.HomeNames(catchup.BookingsOf(&s.detail)) {
-		if booking := call.Homes[i].Stay.Booking; !booking.IsZero() {
-			buttons = append(buttons, button("Record answers about "+name, booking))
-		}
+	for _, home := range s.homesToChooseFrom() {
+		buttons = append(buttons, button("Record answers about "+home.name, home.booking))
 	}
-	if len(buttons) < 2 {
+	if buttons == nil {
 		buttons = []fyne.CanvasObject{button("Record guest’s answers", s.stay.latest)}
 	}
 	return xwidget.Static(parts.Card(parts.Head("3 questions about their stay", "", buttons...), words))
@@ -127,12 +124,30 @@ func pairingWord(p marketplace.PairingRow) string {
 }
 
 // problem is about their stay if they have one, so that a lead can report the host, who is then kept from reading it.
-func (s *screen) problem() safety.Report {
-	stay := cmp.Or(s.stay.latest, s.detail.Booking)
+func (s *screen) problem(stay marketplace.ID) safety.Report {
 	for _, b := range s.detail.Bookings {
 		if b.Booking == stay && s.desk.Me().Speaks(b.GuestOrg) {
 			return safety.Report{Booking: stay}
 		}
 	}
 	return safety.Report{Person: s.detail.Arrival}
+}
+
+type namedHome struct {
+	name    string
+	booking marketplace.ID
+}
+
+// homesToChooseFrom returns nil unless the guest could be in more than one.
+func (s *screen) homesToChooseFrom() (homes []namedHome) {
+	call := catchup.Of(&s.journey, marketplace.DayHeard, s.desk.Me().Person)
+	for i, name := range call.HomeNames(catchup.BookingsOf(&s.detail)) {
+		if booking := call.Homes[i].Stay.Booking; !booking.IsZero() {
+			homes = append(homes, namedHome{name, booking})
+		}
+	}
+	if len(homes) < 2 {
+		return nil
+	}
+	return homes
 }

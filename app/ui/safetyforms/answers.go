@@ -2,6 +2,7 @@ package safetyforms
 
 import (
 	"cmp"
+
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"

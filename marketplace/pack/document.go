@@ -72,7 +72,7 @@ func (d *document) handout(title, subtitle string) report.Report {
 	}
 	return report.Report{
 		Title: title, Subtitle: subtitle, From: cmp.Or(d.Facts.OrgName, d.me.System),
-		System: d.me.System, Made: d.made, Sections: d.sections, Handout: normalType,
+		System: d.me.System, Made: d.made, Sections: d.sections, Handout: normalType, Practice: d.me.Rehearsal,
 	}
 }
 

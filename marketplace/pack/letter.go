@@ -48,7 +48,7 @@ func Letter(ctx context.Context, from LetterSource, arrival marketplace.ID, now 
 	}
 	return report.Report{
 		Title: title, Subtitle: "From " + p.Facts.OrgName,
-		Made: p.made, Sections: d.sections, Handout: letterType,
+		Made: p.made, Sections: d.sections, Handout: letterType, Practice: p.me.Rehearsal,
 	}, nil
 }
 

@@ -21,6 +21,7 @@ var (
 	forAnyone  = regexp.MustCompile(`^(any|anyone|either|both|mixed|all|none|no preference)$`)
 	onlyWomen  = regexp.MustCompile(`\b(females?|women|ladies)( (lodger|guest|tenant)s?)? only\b`)
 	takesWomen = regexp.MustCompile(`\bonly ((take|want|accept|host)s? )?(a )?(females?|wom[ae]n|ladies)\b`)
+	refusesMen = regexp.MustCompile(`^no (men|males?)( (guests|lodgers))?( please| thanks| thank you)?$`)
 	saysFreeOf = regexp.MustCompile(`^(non? ?(pets|animals|smok\w+)|(pet|smoke) free)( home| household)?$`)
 )
 
@@ -78,10 +79,13 @@ func (r *reader) isForWomen(field string) (yes, said bool) {
 
 // takesOnlyWomen also follows the words "women only" in any cell, because the safe reading is not to propose a man.
 func (r *reader) takesOnlyWomen() (yes, said bool) {
+	if answer := r.text("women_guests"); refusesMen.MatchString(written.Fold(answer)) || mentionsOnlyWomen(answer) {
+		return true, true
+	}
 	if yes, said = r.isForWomen("women_guests"); said {
 		return yes, true
 	}
-	yes = slices.ContainsFunc(r.row.Cells, mentionsOnlyWomen)
+	yes = slices.ContainsFunc(r.row.Cells, mentionsOnlyWomen) || mentionsOnlyWomen(r.t.offers[r.row.Line].Words)
 	if !yes && slices.ContainsFunc(r.row.Cells, mentionsPreferringWomen) {
 		r.cautions = append(r.cautions, "Some hosts may prefer a woman as their guest (%s). Ask them. "+
 			"If they do, enter Yes in a column called “Women guests only”.")

@@ -23,7 +23,7 @@ var (
 
 // isPlain reports whether a column can be read as a field without asking.
 func (v *vocabulary) isPlain(t *Table, column int, field string) bool {
-	if v.list != "rooms" && v.list != "offers" || t.emailed || isOwnHeading(t.Header, column, field) {
+	if v.list != "rooms" && v.list != "offers" || t.emailed && field != "women_only" || isOwnHeading(t.Header, column, field) {
 		return true
 	}
 	heading := written.Fold(unbracketed(t.Header[column]))

@@ -158,7 +158,7 @@ func (w *writer) text() string {
 
 // plainAnswer matches the parts of a folded answer that an import understands.
 var plainAnswer = func() *regexp.Regexp {
-	known := `\w*\d\w*|a|spare|room|and|per|week(ly)?|month|pw|pounds|no|yes|all|bills|inc\w*|not sure`
+	known := `\w*\d\w*|a|spare|room|and|per|week(ly)?|month|pw|pounds|gbp|no|yes|all|bills|inc\w*|not sure`
 	for _, kind := range marketplace.OfferKinds() {
 		known = written.Fold(kind.Label()) + "|" + known
 	}
@@ -173,6 +173,10 @@ func comments(inside string, cells []string, ignored []Line) []string {
 		if rest := plainAnswer.ReplaceAllString(written.Fold(answer), ""); len(strings.TrimSpace(rest)) > 2 {
 			all = append(all, strings.Replace(q+": ", "?:", "?", 1)+answer)
 		}
+	}
+	answer := cells[slices.Index(questions, askWomen)]
+	if _, isPlain := written.YesNo(answer); !isPlain && answer != "" {
+		all = append(all, "Who can stay: "+answer) // the question's own words would read as a yes
 	}
 	for _, l := range ignored {
 		all = append(all, l.Text)

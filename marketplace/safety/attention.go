@@ -69,7 +69,9 @@ func (d *desk) displacedFrom(s *stop, room marketplace.ID) (all []Displaced) {
 		return nil
 	}
 	for _, b := range r.Bookings {
-		if nights, ok := d.stillNeeds(b); ok && !b.Facts.People[0].IsZero() { // zero if the actor is kept from the guest
+		// Most arrivals are never recorded, so the end of a booking does not show that its guest has got away.
+		mayBeThere := b.ArrivalOverdue(d.today) && s.since.Date() >= b.Dates.From && s.since.Date() <= b.Dates.To
+		if nights, ok := d.stillNeeds(b); (ok || mayBeThere) && !b.Facts.People[0].IsZero() { // zero if the actor is kept from the guest
 			x := Displaced{Subject: s.subject(), Guests: b.Guests(), Room: r, Booking: b, Nights: nights}
 			all = append(all, d.withLeads(x, s, b.Facts.GuestOrg, b.Began))
 		}
@@ -226,7 +228,9 @@ func (d *desk) incidentsDue(orgs []string) (all []IncidentDue) {
 			due.Quiet = x.lastEvent()
 		}
 		// A lead who reported a safety incident has done their part, and has the task of moving the guest.
-		untaken := owner.IsZero() && (d.isCoordinator() || oversees || slices.Contains(orgs, x.thread.org) && x.reporter() != d.me.Person)
+		// There is no such task if her bed is outside Settle.
+		hasActed := x.reporter() == d.me.Person && (x.kind != KindSafety || !x.place().IsZero())
+		untaken := owner.IsZero() && (d.isCoordinator() || oversees || slices.Contains(orgs, x.thread.org) && !hasActed)
 		chased := (due.Deleted || !due.Quiet.IsZero()) && (owner == d.me.Person || oversees || due.Deleted && d.isCoordinator())
 		last := x.read[len(x.read)-1]
 		due.Passed = owner == d.me.Person && last.fields[fieldAct] == actTake && last.by != owner

@@ -81,3 +81,23 @@ func TestMisfiledAnswersStopCountingButLeaveTheIncident(t *testing.T) {
 	expect.Len(t, all(s, s.cora, safety.DisplacedGuests), 1)
 	expect.Equal(t, s.decryptsNotes(s.hana), false)
 }
+
+func TestAnUnrecordedGuestIsNotForgottenWhenHerBookingRunsOut(t *testing.T) {
+	for daysBeforeStop, want := range map[m.Date]int{3: 1, 9: 0} {
+		s := newScheme(t)
+		host := s.Join("Paul Host", "RA2", m.RoleHost)
+		s.lea.Booked(host, host.Room(), s.lea.Arrival(), s.Stay(1, 7))
+		s.AdvanceTo(s.Today() + daysBeforeStop)
+		s.do(s.cora, safety.StopPlacements{Subject: host.Person})
+		s.AdvanceTo(s.Today() + 7)
+		expect.Len(t, s.attention(s.lea).Displaced, want)
+	}
+}
+
+func TestALeadKeepsHerOwnReportIfThereIsNoHostToMoveFrom(t *testing.T) {
+	s := newScheme(t)
+	s.report(safety.KindSafety)
+	expect.Len(t, s.attention(s.lea).Incidents, 0)
+	s.do(s.lea, safety.Report{Person: s.lea.Arrival(), Kind: safety.KindSafety, Text: "She is afraid at her cousin’s."})
+	expect.Len(t, s.attention(s.lea).Incidents, 1)
+}

@@ -85,7 +85,7 @@ func (r *reader) findDisplacedGuests() {
 
 // mayHaveLeft is usual when a lead records no departures.
 func (r *reader) mayHaveLeft(b *marketplace.Booking) bool {
-	return !b.ArrivedOn.IsZero() && b.Dates.Valid() && b.Dates.To < r.today
+	return b.Dates.Valid() && b.Dates.To < r.today
 }
 
 // hasAnotherBed reports whether all that is left is to end the booking.
@@ -121,7 +121,6 @@ func (r *reader) moveGuestText(x *safety.Displaced) text {
 		t.detail = fmt.Sprintf("Speak to %s in private today.", speakTo)
 		t.why = fmt.Sprintf("They are staying in %s, which is no longer available.", room)
 		if r.mayHaveLeft(b) {
-			t.detail += " They may have left already, because their booking ended on " + b.Dates.To.Long() + "."
 			t.why = fmt.Sprintf("Nobody has recorded that they left %s, which is no longer available.", room)
 		}
 		end = marketplace.Way{Label: "Record move", Do: marketplace.MoveBooking{Booking: b.ID, To: plan.Confirmed}, Open: true}
@@ -134,6 +133,9 @@ func (r *reader) moveGuestText(x *safety.Displaced) text {
 	default:
 		t.detail = fmt.Sprintf("%s was requested for them, but it is no longer available.", room)
 		end = marketplace.Way{Label: "Withdraw request", Do: marketplace.WithdrawBooking{Booking: b.ID}}
+	}
+	if r.mayHaveLeft(b) {
+		t.detail += " They may have left already, because their booking ended on " + b.Dates.To.Long() + "."
 	}
 	t.why = sentences(t.why, r.notToldWords("host"))
 	t.also = sentences(r.leadWarning(x), x.Warning, t.also) // these are rare, and must not be missed

@@ -70,7 +70,7 @@ func (f *form) save(done func(marketplace.Receipt), failed func(error)) {
 		default:
 			// A batch has no Undo, which would leave the answers behind.
 			made := marketplace.Batch{Commands: []marketplace.Command{f.call.Journey.Tick(f.call.Step, marketplace.StepDone, 0)}}
-			f.desk.Try(made, "The call has been recorded.", closed, refused)
+			f.desk.Try(made, "The call with "+f.guest.Name+" has been recorded.", closed, refused)
 		}
 	})
 }

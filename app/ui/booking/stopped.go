@@ -90,6 +90,8 @@ func (s *screen) stoppedBanner() fyne.CanvasObject {
 	case other.Booking.IsZero() && len(s.b.MovedGuests) > 0 && !s.mayRehouse():
 		return xwidget.NewBanner(xwidget.BannerError, marketplace.NotAvailable, words+" Ask a lead at their trust to find one.")
 	case other.Booking.IsZero():
+	case other.State.In(agreed...) && other.Dates.From > max(s.today(), s.b.Dates.From):
+		words = "The guest needs another room until " + other.Dates.From.Long() + ", when their next booking starts."
 	case other.State == marketplace.StateRequested:
 		words, verb, do = "“"+other.RoomTitle+"” has been requested instead, but there is no answer yet.", "View new booking", view
 	case other.State == marketplace.StateAccepted:

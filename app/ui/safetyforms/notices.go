@@ -118,7 +118,7 @@ func CorrectableAnswers(desk ui.Desk, who string, a safety.GivenAnswers) fyne.Ca
 	question := ui.Question{
 		Title: "Were these answers recorded by mistake?", Verb: "Mark as a mistake", Keep: "Go back", Destructive: true,
 		Body: "The answers will no longer count. This does not close an incident or resume placements. " +
-			"If the call was also a mistake, undo it in the guest’s steps.",
+			"If the call was also a mistake, undo it under “All steps”. Correct any wrong arrival on the booking.",
 	}
 	misfile := func() {
 		desk.Act(safety.MisfileAnswers{Booking: a.Booking, Guest: a.Guest, At: a.At}, "The answers have been marked as a mistake.", nil)

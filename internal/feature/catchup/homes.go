@@ -112,7 +112,7 @@ func (c *Call) Advice() string {
 	case c.OwnGuest:
 		return "You are their host, so someone else should phone them and ask whether they feel safe."
 	case c.Stay.Booking.IsZero() && len(c.Homes) == 0:
-		return "Ask whether they feel safe where they are."
+		return "Ask whether they feel safe where they are. If not, find them another bed for tonight."
 	}
 	return ""
 }

@@ -60,7 +60,7 @@ type Recipient struct {
 
 const closing = "Settle sent this automatically. You can reply, or ask us to stop these emails."
 
-const keepPrivate = "Keep these details private, and delete this email after use."
+const keepPrivate = "Keep these details private. Delete them when no longer needed."
 
 // digestHour is when the day's digests start.
 const digestHour = 8

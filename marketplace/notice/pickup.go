@@ -3,6 +3,7 @@ package notice
 import (
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace"
+	"slices"
 )
 
 // flightChanged reports whether an open pickup was requested for another landing than the current one.
@@ -23,6 +24,12 @@ func (a *Agreement) knowsOldFlight() bool {
 
 func (a *Agreement) isOpenPickup() bool {
 	return a.Help == marketplace.OfferPickup && (a.Stage == Asked || a.Stage == Confirmed) && !a.Lands.IsZero()
+}
+
+// endsMovedPickup reports whether a driver who is stood down may have another day in their diary than the one requested.
+func (n *Notice) endsMovedPickup() bool {
+	return n.Help == marketplace.OfferPickup && (n.Key.Kind == kindCancelled || n.Key.Kind == kindWithdrawn) && !n.Replaced &&
+		slices.ContainsFunc(n.Given, func(g Given) bool { return g.Key.Kind == kindMoved })
 }
 
 // pickupDay follows the flight, if that has changed.

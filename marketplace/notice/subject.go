@@ -33,7 +33,13 @@ func (n *Notice) withDate(event string) string {
 		}
 		return event + " from " + dayAndMonth(n.firstDay())
 	case kindConfirmed, kindCancelled, kindWithdrawn, kindIntroduction:
-		return event + ": " + dayAndMonth(n.firstDay()) + n.ifRepeated()
+		if !n.endsMovedPickup() {
+			return event + ": " + dayAndMonth(n.firstDay()) + n.ifRepeated()
+		}
+	case kindTerms:
+		if n.Room.IsZero() {
+			return event + " to " + dayAndMonth(n.Arrives) + n.ifRepeated()
+		}
 	}
 	return event + cmp.Or(n.ifRepeated(), ", updated "+dayAndMonth(n.arose.Date()))
 }

@@ -122,6 +122,8 @@ func (n *Notice) addTimes(b *block, now marketplace.Instant) {
 		b.add(oldFlight, n.oldPickup())
 		lands = false
 	case n.Meeting.IsZero() || n.Meeting == n.Lands && lands:
+	case n.endsMovedPickup():
+		b.add("Was arranged for", n.Help.When(n.Meeting))
 	case n.Replaced:
 		b.add(oldMeeting, n.Help.When(n.Meeting))
 	default:

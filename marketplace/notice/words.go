@@ -137,6 +137,9 @@ func (n *Notice) wording() wording {
 		w = n.leadWording()
 	}
 	w = cmp.Or(n.endingWords(), w)
+	if n.endsMovedPickup() {
+		w.opening = "We no longer need this airport pickup. Please do not go, even at the new time that we gave you. Thank you for offering."
+	}
 	w.opening += n.thanks()
 	if n.Key.Reminder {
 		return wording{"Reminder: " + w.subject, w.opening + " We have not recorded your answer yet."}

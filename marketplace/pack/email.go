@@ -111,7 +111,7 @@ func (p *Pack) bill() (all layout.Email) {
 		}
 		all = append(all, layout.Part{Terms: terms}, layout.Part{Text: s.openPayment()})
 		if s.ArrivedOn.IsZero() && s.People == 1 && marketplace.FirstNightFor(s.Dates, &p.Journey).Undecided {
-			all = append(all, layout.Part{Text: "These dates may change. Rent starts on the night you move in."})
+			all = append(all, layout.Part{Text: "These dates may change. Your nights count from when you move in."})
 		}
 	}
 	all = append(all, layout.Paragraphs(p.cost(false)[2:]...)...)

@@ -162,6 +162,8 @@ func (b *postbag) plansThatFail() {
 	b.edit(func(a *m.ArrivalSeen) { a.Facts.At += 3 * 24 * 3600 })
 	b.post("kept", m.Arrange{Arrival: b.guest, Gap: m.GapAstray})
 	b.post("cancelled", m.CancelBooking{Booking: b.booking, Side: m.SideGuest}, m.TakeBackPairing{Pairing: pickup})
+	toDriver := slices.IndexFunc(b.sent, func(e posted) bool { return e.step == "cancelled" && e.to == "mira" })
+	expect.Contains(b.t, b.sent[toDriver].text, "do not go, even at the new time")
 	b.post("new-address", m.SetContact{Person: b.mira, Email: new("m.das@example.org")})
 }
 

@@ -22,7 +22,7 @@ func TestThePaymentIsAllThatWasPaidOnOneDay(t *testing.T) {
 	expect.Contains(t, text, "come to £400.00")
 	text, err = paidWords(append(rent, rentpaid.Amount{Month: january, Pence: -84_00, State: rentpaid.Paid, On: february + 30, Recovery: true}))
 	expect.NoError(t, err)
-	expect.Contains(t, text, "paid £316.00")
+	expect.Contains(t, text, "come to £316.00")
 	_, err = paidWords(rent[:1])
 	expect.Equal(t, m.CodeOf(err), m.Refused)
 }

@@ -1,17 +1,21 @@
 package bookings
 
 import (
+	"context"
 	"slices"
+	"strings"
 
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/shortage"
 	"settle.example/settle/internal/measure"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/visibility"
 )
 
@@ -105,3 +109,16 @@ func shortBy(rooms int) string              { return plural.Number(rooms) + " sh
 func people(n int) string                   { return plural.Count(n, "person", "people") }
 func monthName(day marketplace.Date) string { return day.Time().Format("January 2006") }
 func dayName(day marketplace.Date) string   { return day.Time().Format("2 January") }
+
+// uncountedRooms says which listings could ease a shortage.
+func (s *screen) uncountedRooms(ctx context.Context) (string, error) {
+	why, err := marketplace.HiddenRooms(ctx, s.data.Rooms)
+	if err != nil {
+		return "", err
+	}
+	policy, err := safetyforms.Read(ctx, s.data, safety.PolicyOf)
+	if policy.Required {
+		why = strings.TrimSpace("Rooms are not counted until their hosts are approved. " + why)
+	}
+	return why, err
+}

@@ -203,7 +203,7 @@ func (s *screen) mark(r marketplace.BookingRow) (look.Tone, string) {
 func (s *screen) read(ctx context.Context, c choices) (got pageData, err error) {
 	if c.view == viewForecast {
 		if got.outlook, err = s.forecastSource().BedShortages(ctx); err == nil {
-			got.hiddenRooms, err = marketplace.HiddenRooms(ctx, s.data.Rooms)
+			got.hiddenRooms, err = s.uncountedRooms(ctx)
 		}
 		return got, err
 	}

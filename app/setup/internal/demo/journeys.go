@@ -52,6 +52,8 @@ func (s *stage) welcomeCall(name string, c cohort) marketplace.Command {
 		home := marketplace.NextHome{State: marketplace.HomeFound, From: s.date(s.booked[name].leaves()), Guarantor: marketplace.GuarantorAgreed, Org: c.org}
 		if name == "Harpreet Sandhu" {
 			home = marketplace.NextHome{State: marketplace.HomeLooking, Guarantor: marketplace.GuarantorAsked, Org: c.org}
+			hotel := marketplace.Range{From: s.date(c.day), To: s.date(-1)}
+			all = append(all, marketplace.Arrange{Arrival: id, Gap: marketplace.GapBed, Nights: hotel, Address: "Example Hotel, Guildford"})
 		}
 		all = append(all, marketplace.PlanNextHome{Arrival: id, Home: home})
 	}

@@ -87,6 +87,18 @@ func (b *Booking) FirstNight(v View) FirstNight {
 	return FirstNightOf(b.Dates, guests...)
 }
 
+// OutdatedChange returns a lead's open proposal of a first night that does not fit the landing, or nil.
+func (b *Booking) OutdatedChange(lands, now Instant) *BookingChange {
+	c, isOpen := b.OpenChange(now)
+	if !isOpen || lands.IsZero() || c.Facts.Side != SideGuest || c.Facts.Dates.From == b.Dates.From {
+		return nil
+	}
+	if from := c.Facts.Dates.From; !landsLate(from, lands) && lands.Date() >= from {
+		return nil
+	}
+	return c
+}
+
 // DayAtDoor returns the day on which the guests reached the room, if rent counts from a night that may be another.
 func (f FirstNight) DayAtDoor(night Date, lands Instant) Date {
 	if night == f.On {

@@ -31,13 +31,13 @@ func TestFinishingAMove(t *testing.T) {
 	lead, host := func(m *market) *markettest.Device { return m.lead }, func(m *market) *markettest.Device { return m.host }
 	for name, c := range map[string]struct {
 		by         func(*market) *markettest.Device
-		from, on   marketplace.Date // the new booking's first night, and the date entered 2 days later
+		from, on   marketplace.Date // the first night asked for 2 days later, when only today can be booked, and the date entered
 		left, came marketplace.Date
 		state      marketplace.BookingState
 	}{
 		"today":             {lead, day(12, 14), 0, day(12, 16), day(12, 16), marketplace.StateArrived},
-		"yesterday":         {lead, day(12, 14), day(12, 15), day(12, 15), day(12, 15), marketplace.StateArrived},
-		"after staying on":  {lead, day(1, 5), day(1, 6), day(1, 4), day(1, 6), marketplace.StateArrived},
+		"yesterday":         {lead, day(12, 14), day(12, 15), day(12, 15), day(12, 16), marketplace.StateArrived},
+		"after staying on":  {lead, day(1, 5), day(1, 6), day(1, 4), day(1, 7), marketplace.StateArrived},
 		"by the first host": {host, day(12, 14), day(12, 15), day(12, 15), 0, marketplace.StateAccepted},
 	} {
 		t.Run(name, func(t *testing.T) {

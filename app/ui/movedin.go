@@ -170,6 +170,9 @@ func newMovedInRow(desk Desk, q movedin.Question) *movedInRow {
 		{Value: cameAnotherDay, Label: "Yes, on another day"},
 		{Value: neverCame, Label: "No"},
 	}
+	if q.AsAgreed != "" {
+		options[0].Label, options[0].Note, options[1].Label = "Yes", q.AsAgreed, "Yes, but count from another night"
+	}
 	if q.CanWait() {
 		options = append(options, xwidget.Option{Value: notKnown, Label: "I do not know yet"})
 	}

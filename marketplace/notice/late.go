@@ -45,6 +45,9 @@ func (a Agreement) DatesScript(dates marketplace.Range, now marketplace.Instant)
 	n := Notice{Agreement: &a, Key: marketplace.NoticeKey{Kind: marketplace.TaskAnswerChange}, change: Change{Dates: dates, Asked: now}}
 	question, rows := n.changeQuestion(GivenName(a.Guest)), n.rows()
 	also := n.amendAgreement()
+	if dates.From != a.Dates.From && dates.To == a.Dates.To { // or 2 choices would have the same question
+		question = strings.TrimSuffix(question, "?") + ", and leave as booked?"
+	}
 	if dates == a.Dates {
 		question = "Can you keep the room for " + GivenName(a.Guest) + "?"
 		also = []string{marketplace.FirstNight{On: dates.From, Kept: true}.ForHost()}

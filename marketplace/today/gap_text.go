@@ -242,12 +242,16 @@ func (r *reader) describeBedGap(t *text, a *marketplace.ArrivalRow, g marketplac
 			return title, fmt.Sprintf("Rent is being counted for %s. If they had not moved in by then, correct the booking.", room)
 		case whole != nil && whole.AwaitsCalendar():
 			return title, "New dates have been agreed, but the nights are not held yet. " + r.reachKeeper(t, listing)
+		case whole != nil && whole.OutdatedChange(a.At, r.now) != nil:
+			return title, fmt.Sprintf("The dates proposed for %s do not fit either. Withdraw that change on the booking, then propose new dates.", room)
 		case b.HasChange:
 			return title, fmt.Sprintf("New dates have been proposed for %s. If the new dates are declined, find another room.", room)
 		case firstWayIs[marketplace.ProposeChange](t.ways) && t.ways[0].Do.(marketplace.ProposeChange).OwnRoom:
 			return title, fmt.Sprintf("Change the dates for %s, or find another room.", room)
 		case firstWayIs[marketplace.ProposeChange](t.ways):
 			return title, fmt.Sprintf("Propose the new dates to the host of %s, or find another room.", room)
+		case g.Kind == marketplace.GapAstray && whole != nil && len(whole.Changes) > 0 && whole.Changes[len(whole.Changes)-1].State == marketplace.ChangeRefused:
+			return title, fmt.Sprintf("The new dates for %s were not agreed. Keep these dates if the host should be paid for the empty nights.", room)
 		case g.Kind == marketplace.GapAstray:
 			return title, fmt.Sprintf("Check the dates. If they are wrong, cancel the booking for %s.", room)
 		}

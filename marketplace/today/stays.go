@@ -7,6 +7,7 @@ import (
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/coming"
 )
 
 // findStayTasks finds what an agreed stay needs around its first and last nights.
@@ -51,6 +52,9 @@ func (r *reader) findStayTasks(b booking) {
 func (r *reader) addArrival(b booking) {
 	stay := r.stayOf(b.Booking)
 	night := stay.FirstNight()
+	if i := slices.IndexFunc(r.rows.Plans, func(p coming.Plan) bool { return p.ID == b.ID }); i >= 0 { // a host has no journeys
+		night = max(night, r.rows.Plans[i].FirstNight.On)
+	}
 	if night > r.today {
 		night = b.Dates.From
 	}

@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/feature/phonecall"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/notice"
@@ -38,12 +39,26 @@ func Dates(source phonecall.BookingSource) func(ui.Desk, marketplace.ID, func())
 				otherwise()
 				return
 			}
+			if d.Outdated != nil {
+				askToWithdraw(desk, d.Outdated, func() { Dates(source)(desk, booking, otherwise) })
+				return
+			}
 			c := &datesCall{call: newCall(desk, source, d.Host.Who()), Dates: d, bookings: source}
 			c.page = ui.ToID(ui.PageBooking, booking)
 			c.about = d.Host.Guest + ": now due on " + d.Host.Lands.Date().Long() + ", but booked from " + d.Host.Dates.From.Long() + "."
 			c.show()
 		})
 	}
+}
+
+// askToWithdraw is for a flight that has changed again before the host has answered.
+func askToWithdraw(desk ui.Desk, change *marketplace.BookingChange, then func()) {
+	desk.Ask(ui.Question{
+		Title: "Withdraw the dates that you proposed?", Verb: "Withdraw change", Keep: "Leave it open",
+		Body: "The host is still being asked about " + change.Facts.Dates.String() + ". The guest now arrives on a different day.",
+	}, func() {
+		desk.Act(marketplace.AnswerChange{Booking: change.Facts.Booking, Change: change.ID}, "", func(marketplace.Receipt) { then() })
+	})
 }
 
 func (c *datesCall) show() {
@@ -142,6 +157,10 @@ func (c *datesCall) refuse() {
 	c.Choices = slices.DeleteFunc(c.Choices, func(choice phonecall.Choice) bool { return choice.Label == c.chosen.Label })
 	if !c.refused {
 		RecordTerms(c.desk, c.source, c.Host.ID, c.Host.Lands, func() {})
+	}
+	if len(c.Choices) == 0 && c.Host.FirstNight.Undecided { // or the booking would look as if it only needed a call
+		words := c.who + " said no to every choice of dates. Agree other dates, or find another room."
+		c.desk.Act(diary.Add{About: c.Host.Sharers[0].Guest, Text: words, Due: marketplace.DateOf(c.desk.Now())}, "", nil)
 	}
 	c.refused = true
 	c.show()

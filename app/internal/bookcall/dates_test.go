@@ -117,6 +117,22 @@ func TestANoChangesNothingAndOffersWhatIsLeft(t *testing.T) {
 	o.wants(rentStarts, "Find another room")
 	expect.Equal(t, o.detail(o.booking).Dates, o.stay.Dates)
 	expect.Equal(t, o.callAbout(o.booking) == nil, true)
+	_, doubt := o.exported()
+	expect.Contains(t, doubt, "reminder")
+}
+
+func TestASecondFlightWithdrawsTheFirstProposal(t *testing.T) {
+	for again, want := range map[int]string{4: "Can Ancy come 7 days later", -3: ""} {
+		o := bookedOffice(t)
+		o.delay(3)
+		o.Do(o.helen, m.CorrectBooking{Booking: o.booking, Dates: m.Range{From: o.stay.Dates.From + 3, To: o.stay.Dates.To + 3}})
+		expect.Equal(t, o.openDates(), false)
+		o.delay(again)
+		o.desk.SayYes = true
+		expect.Equal(t, o.openDates(), want != "")
+		expect.Equal(t, o.detail(o.booking).HasChange, false)
+		o.wants(want)
+	}
 }
 
 func TestTheCallOnlyOffersFreeDates(t *testing.T) {
@@ -136,7 +152,7 @@ func TestAnEarlierLandingSaysToAskTheGuestAboutHerShare(t *testing.T) {
 	o := bookedOffice(t)
 	o.delay(-7)
 	o.openDates()
-	o.wants("Start sooner", "Can Ancy come 7 days sooner?", "rises from £0 to £90. Ask them first", "amend your agreement")
+	o.wants("Start sooner", "Can Ancy come 7 days sooner, and leave as booked?", "rises from £0 to £90. Ask them first", "amend your agreement")
 	o.press(bookcall.EmailInstead)
 	o.wants("Email Margaret")
 	expect.Equal(t, o.detail(o.booking).HasChange, true)

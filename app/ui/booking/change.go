@@ -119,6 +119,11 @@ func (s *screen) refuse(change marketplace.ID, mine bool) {
 	q := ui.Question{Title: "Decline this change?", Body: "The booking will stay the same. You can propose a different " +
 		"change later.", Verb: "Decline change", Keep: "Go back"}
 	toast := "You have declined the change, so the booking will stay the same."
+	if first := s.b.plan.FirstNight; first.Undecided && s.isHost() {
+		q.Body = "The booked dates will stay the same, but your guest now arrives later. " + first.ForHost() +
+			" Ask the recruitment lead if you want to be paid for the empty nights."
+		toast = "You have declined the change."
+	}
 	if mine {
 		q = ui.Question{Title: "Withdraw your proposed change?", Body: "The booking will stay the same. " +
 			"You can propose a different change later.", Verb: "Withdraw change", Keep: "Go back"}

@@ -184,11 +184,17 @@ func (f *correctionForm) showOutcome(c marketplace.CorrectBooking, p correction.
 	for _, warning := range p.Cautions {
 		f.outcome.Add(xwidget.NewInsetText(warning))
 	}
-	if c.Reinstate { // it may record an arrival, which a small screen must not cut off
+	shares := p.NewShares()
+	readsOut := c.Agreed && shares != nil && !f.changesAlone() && !c.Reinstate
+	if c.Reinstate || readsOut { // a small screen must not cut off a recorded arrival, or the guest's new share
 		for _, note := range p.Notes {
 			f.outcome.Add(paragraph(note))
 		}
 		p.Notes = nil
+	}
+	if readsOut {
+		f.outcome.Add(bookcall.Script(notice.Script{Opening: "Say: “" + payment.AmendAgreement + "”", Rows: shares}))
+		f.outcome.Add(f.readOut)
 	}
 	caption := func(text string) fyne.CanvasObject { return xwidget.NewText(xwidget.Caption, text) }
 	line := func(label string, before, after fyne.CanvasObject) {
@@ -205,10 +211,6 @@ func (f *correctionForm) showOutcome(c marketplace.CorrectBooking, p correction.
 	}
 	for _, note := range p.Notes {
 		f.outcome.Add(xwidget.NewText(xwidget.Muted, note))
-	}
-	if shares := p.NewShares(); c.Agreed && shares != nil && !f.changesAlone() && !c.Reinstate {
-		f.outcome.Add(bookcall.Script(notice.Script{Opening: "Say: “" + payment.AmendAgreement + "”", Rows: shares}))
-		f.outcome.Add(f.readOut)
 	}
 }
 

@@ -30,6 +30,10 @@ const (
 // remainingStay returns the stay that another room must cover: the remaining nights, near the workplace.
 func (s *screen) remainingStay() listing.Stay {
 	stay := listing.Stay{Arrival: s.b.Arrival, Dates: s.b.Dates, Near: s.b.Fold.Facts.Site, Instead: s.b.Booking}
+	if guests := s.b.plan.Guests; s.b.Gap.Cause == marketplace.CauseMoved && s.b.ArrivedOn.IsZero() && len(guests) == 1 && !guests[0].Lands.IsZero() {
+		from := marketplace.NightOf(guests[0].Lands) // the booked dates are what no longer fits
+		stay.Dates = marketplace.Range{From: from, To: from + marketplace.Date(stay.Dates.Nights())}
+	}
 	if stay.Dates.From < s.today() {
 		stay.Dates.From = s.today()
 	}

@@ -47,7 +47,7 @@ func (s *screen) arrived() {
 		question, hint = "First night to count", first.AsAgreed()+" A later date lowers the rent."
 	}
 	d, on := s.dayField(question, hint, last-maxCorrectionDays, last,
-		min(max(s.b.Dates.From, s.b.firstNight), marketplace.NightOf(s.now())))
+		min(max(s.b.Dates.From, s.b.firstNight, s.b.plan.FirstNight.On), marketplace.NightOf(s.now())))
 	ui.ActForm{
 		Title: "Record that " + s.guest() + " arrived", Verb: "Record arrival", Cancel: "Not yet",
 		Toast:   "You have recorded that " + s.guest() + " arrived.",

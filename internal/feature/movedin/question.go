@@ -32,6 +32,7 @@ type Question struct {
 	Uncounted
 	Guests, Room string
 	Host         string // empty if there is none, or they are the one who is asked
+	AsAgreed     string // see [marketplace.FirstNight.AsAgreed]
 
 	effect  effect
 	forLead bool  // a host's "no" is not recorded, so the lead still checks
@@ -205,6 +206,9 @@ func (f *finder) ask(booking marketplace.ID, q Question) error {
 	}
 	q.Uncounted, q.forLead = uncounted(b, nights), leads
 	q.forHost = !leads || room.HostPerson() == f.view.Actor().Person
+	if first := b.FirstNight(f.view); !q.forHost && first.On == nights.From {
+		q.AsAgreed = first.AsAgreed()
+	}
 	q.Guests, q.Room = cmp.Or(plural.And(names), "the guest"), "this room"
 	if title := words[marketplace.FieldTitle]; title != "" {
 		q.Room = "“" + title + "”"

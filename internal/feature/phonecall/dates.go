@@ -25,6 +25,8 @@ type Dates struct {
 	Choices   []Choice // whose nights are free, the likeliest first
 	Driver    string   // who has yet to hear of the landing
 
+	Outdated *marketplace.BookingChange // is set alone, because it must be withdrawn first
+
 	firstNight marketplace.Date // that the guests need
 }
 
@@ -44,7 +46,16 @@ func AskDates(ctx context.Context, from BookingSource, booking marketplace.ID, n
 	if err != nil {
 		return nil, err
 	}
-	isUndecided := b.Gap.Cause == marketplace.CauseMoved && b.ArrivedOn.IsZero() && !b.HasChange && !b.Fold.AwaitsCalendar()
+	if b.HasChange && b.Side == marketplace.SideGuest && !b.Clearance.Stopped {
+		err = from.WithView(ctx, func(v marketplace.View) error {
+			if change := b.Fold.OutdatedChange(b.Fold.FirstLanding(v), now); change != nil {
+				d = &Dates{Outdated: change}
+			}
+			return nil
+		})
+		return d, err
+	}
+	isUndecided := b.Gap.Cause == marketplace.CauseMoved && b.ArrivedOn.IsZero() && !b.Fold.AwaitsCalendar()
 	if !isUndecided || b.Side != marketplace.SideGuest || b.Clearance.Stopped {
 		return nil, nil
 	}

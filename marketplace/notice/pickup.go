@@ -1,9 +1,10 @@
 package notice
 
 import (
+	"slices"
+
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace"
-	"slices"
 )
 
 // flightChanged reports whether an open pickup was requested for another landing than the current one.

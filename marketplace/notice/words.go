@@ -59,7 +59,7 @@ func practice(isPractice bool, subject string, body layout.Email) (labelledSubje
 var forHosts = map[marketplace.TaskKind]wording{
 	kindLeadNumber:   newLeadNumber,
 	kindIntroduction: {"Who is coming to stay", latestDetails},
-	kindNumber:       {"Your guest has a new phone number", numberFollows},
+	kindNumber:       {"Your guest has a new phone number", "Your guest has a new phone number. " + numberFollows},
 	kindName: {"We have corrected your guest's name", "We have corrected your guest's name in our records. " +
 		"Please check the name on your agreement and on any right to rent check."},
 
@@ -77,7 +77,7 @@ var forVolunteers = map[marketplace.TaskKind]wording{
 	kindConfirmed: {"Your volunteering is confirmed", "The arrangements are now confirmed. Thank you for volunteering."},
 	kindCancelled: {"These arrangements have been cancelled", "These arrangements have been cancelled. " +
 		"You do not need to do anything more for them. Thank you for offering to help."},
-	kindNumber:       {"Your colleague has a new phone number", numberFollows},
+	kindNumber:       {"Your colleague has a new phone number", "Your colleague has a new phone number. " + numberFollows},
 	kindName:         {"We have corrected your colleague's name", "We have corrected the name of the colleague you are helping."},
 	kindLeadNumber:   newLeadNumber,
 	kindIntroduction: {"Who you will be helping", latestDetails},

@@ -88,7 +88,7 @@ func TestAMoveKeepsNightsThatNobodyRecorded(t *testing.T) {
 	p.open(ui.ToID(ui.PageBooking, next), fyne.NewSize(1280, 800))
 	p.press("Move guest")
 	p.answerMove("moved")
-	uitest.Wants(t, p.window.Canvas().Overlays().Top(), "Did Ada Guest move in to “Attic”?")
+	uitest.Wants(t, p.window.Canvas().Overlays().Top(), "Did Ada Guest move in with Hana Host?")
 	expect.Equal(t, p.states(next), []m.BookingState{m.StateConfirmed, m.StateAccepted})
 	p.answerMove("yes")
 	expect.Equal(t, p.states(next), []m.BookingState{m.StateMoved, m.StateArrived})

@@ -48,7 +48,7 @@ func (p *placing) answerMovedIn(answer string) {
 	idle := func() bool { return !p.work.Busy() }
 	p.until("the question is shown", idle)
 	expect.Len(p.t, overlays.List(), 1)
-	uitest.Wants(p.t, overlays.Top(), "Did Ada Guest move in to “Attic”?", "17 nights and £242.86")
+	uitest.Wants(p.t, overlays.Top(), "Did Ada Guest move in with Hana Host?", "17 nights and £242.86")
 	choice := uitest.All[*xwidget.RadioGroup](overlays.Top())[0]
 	expect.Equal(p.t, choice.Value(), "")
 	if answer != "" {

@@ -68,7 +68,7 @@ func (a *asking) noticesForUser(ctx context.Context, rows []notice.Agreement) ([
 		ended := g.Stage == notice.Cancelled || g.Stage == notice.Withdrawn || g.Departure.EndsStay() // they must hear of that
 		g.ForCoordinator = stopped && ended && !a.me.Roles.Has(marketplace.RoleCoordinator)
 		if g.Stopped = stopped && !ended; g.Stopped { // they are not told of new plans, so no lead should read those out
-			g.FirstNight = marketplace.FirstNight{}
+			g.FirstNight, g.Unconfirmed = marketplace.FirstNight{}, false
 			g.Lands, g.Moved, g.NumberAt, g.NameAt, g.Sharers, g.Heard = 0, 0, 0, 0, nil, notice.Heard{}
 		} else if err := a.fillNote(ctx, g); err != nil {
 			return nil, err
@@ -326,7 +326,7 @@ func (a *asking) bookingAgreements(ctx context.Context, about marketplace.ID, ar
 			g.Delivery = map[marketplace.Instant]delivery.Progress{}
 		} else if !suspended {
 			g.NumberAt, g.NameAt = numbers[g.ID].number, numbers[g.ID].name
-			g.Unconfirmed = unconfirmed[g.ID] && g.Departure.On.IsZero()
+			g.Unconfirmed = unconfirmed[g.ID] && g.Departure.On.IsZero() && !a.formerUsers()[g.Person] // who saw it in Settle
 		}
 		if !hasNews { // it stays news until it has reached them
 			hasNews, err = a.fillDelivery(ctx, &g)

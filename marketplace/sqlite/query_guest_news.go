@@ -33,17 +33,37 @@ func (a *asking) fillBedNews(ctx context.Context, people ...traveller) error {
 		return err
 	}
 	stays, err := a.staysWithNewTerms(ctx, live)
+	if err != nil {
+		return err
+	}
 	for _, p := range people {
 		for i := range p.beds {
 			b := &p.beds[i]
 			b.News = changed[b.Booking]
 			b.News.Rebooked = b.News.Rebooked || upgraded.IsZero()
+			if err := a.noteLowerBill(ctx, b, p.id); err != nil {
+				return err
+			}
 			if stay, ok := stays[b.Booking]; ok {
 				if e := stay.For(p.id).LastChange(); e != nil && e.Clock.Instant() >= live[b.Booking] {
 					b.News.Payer, b.News.PayerOn = e.Clock, e.Ref.Device
 				}
 			}
 		}
+	}
+	return nil
+}
+
+// noteLowerBill counts a late arrival as a correction if the guest was to pay, or she would pay what her pack says.
+func (a *asking) noteLowerBill(ctx context.Context, b *marketplace.JourneyBed, guest marketplace.ID) error {
+	if b.State != marketplace.StateArrived || b.ArrivedOn <= b.Dates.From+1 || b.Dates.To <= a.today {
+		return nil
+	}
+	pay, err := a.whoPays(ctx, b.Booking)
+	terms := pay.For(guest).Terms
+	hadShare := terms.Payer == marketplace.PayerGuest || terms.Nights > 0 && terms.Nights < b.Dates.Nights()
+	if hadShare {
+		b.News.Corrected = max(b.News.Corrected, marketplace.InstantOf(b.ArrivedOn.Time()))
 	}
 	return err
 }

@@ -228,3 +228,22 @@ func TestNotYetNeverCancelsTheOldBooking(t *testing.T) {
 	expect.NoError(t, err)
 	expect.Len(t, questions, 0)
 }
+
+func TestALateGuestHearsThatHerBillHasFallen(t *testing.T) {
+	for paidNights, wantsUpdate := range map[int]bool{24: true, 28: false} {
+		o := bookedOffice(t)
+		o.Do(o.helen, payment.Set{Booking: o.booking, Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: paidNights}})
+		journey := func() *m.Journey {
+			j, err := o.helen.Journey(t.Context(), o.stay.Arrival)
+			expect.NoError(t, err)
+			return &j
+		}
+		o.Do(o.helen, journey().Tick(m.StepPack, m.StepDone, 0))
+		o.Now = m.LandingOn(o.stay.Dates.From + 7).Time()
+		expect.Equal(t, journey().StayUpdate, "")
+		o.Do(o.helen, m.MarkArrived{Booking: o.booking, On: o.stay.Dates.From + 6})
+		expect.Equal(t, journey().StayUpdate != "", wantsUpdate)
+		o.Do(o.helen, journey().Tick(m.StepPack, m.StepDone, 0))
+		expect.Equal(t, journey().StayUpdate, "")
+	}
+}

@@ -96,6 +96,7 @@ var (
 	_ notice.Source             = data{}
 	_ pack.LetterSource         = data{}
 	_ pack.RoomPageSource       = data{}
+	_ pack.SupportSource        = data{}
 	_ appeal.Source             = data{}
 	_ payment.Source            = data{}
 	_ rentpaid.YearSource       = data{}

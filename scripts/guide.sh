@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Checks an arrival's phone guide, room page and the reports at phone widths, in Chromium with axe-core, and saves their
-# pictures in OUT. Default: dist/guide. After axe-core is downloaded, everything runs in a new network namespace that has
+# Checks an arrival's phone guide, room page, support page and reports at phone widths, in Chromium with axe-core, and saves
+# their pictures in OUT. Default: dist/guide. After axe-core is downloaded, everything runs in a new network namespace that has
 # only loopback. It needs root. SETTLECTL names the program. Default: bin/settlectl.
 set -euo pipefail
 
@@ -131,5 +131,7 @@ arrival=$(on booking "$booking" | jq -r .arrival)
 guide demo 'You land' 'Your room' 'You start work' 'You pay'
 act book offer "$booking" --out "$out/room-demo.html"
 expects room-demo 'You pay' 'Getting to work' "${buttons[@]}"
+act support-page --out "$out/support.html"
+expects support 'Ask for a mentor' 'Several people may read it' 'Call '
 for report in board nights help; do act report "$report" --format html --out "$out/report-$report.html"; done
-timeout 600 node "$root/scripts/guide.mjs" "$axe" "$out"/{guide-*,large,room*,report-*}.html
+timeout 600 node "$root/scripts/guide.mjs" "$axe" "$out"/{guide-*,large,room*,support,report-*}.html

@@ -26,6 +26,7 @@ type colleagueFlags struct {
 	Workplace *string      `help:"The name or code of their workplace."`
 	Languages []string     `placeholder:"LANGUAGE" help:"The languages they speak, separated by commas."`
 	Phone     *string      `help:"Their phone number. This is shared with the volunteer who agrees to help."`
+	Email     *string      `help:"Their email address. Settle uses it to recognise their requests from the support page."`
 	Contact   *string      `placeholder:"HOW" help:"How and when they like to be contacted."`
 	Manager   *string      `placeholder:"NAME" help:"Their manager's name. Settle will never suggest their manager as their volunteer."`
 	MatchBy   *string      `placeholder:"language,abroad" help:"The type of volunteer they would prefer. Enter language for someone who speaks their language, or abroad for someone who has also moved to the UK."`
@@ -119,6 +120,11 @@ func (f *colleagueFlags) save(e *env, s *sqlite.Store, record marketplace.Record
 	setIfGiven(&record.ContactBy, f.Contact)
 	setIfGiven(&record.Manager, f.Manager)
 	setIfGiven(&record.MatchBy, f.MatchBy)
+	if f.Email != nil {
+		if record.Personal.Email, err = marketplace.CheckEmail(*f.Email); err != nil {
+			return err
+		}
+	}
 	if f.Languages != nil {
 		record.Languages, err = e.languages(f.Languages...)
 	}

@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/reply"
 	"settle.example/settle/marketplace/signup"
 	"settle.example/settle/marketplace/sqlite"
@@ -28,9 +29,10 @@ type importRepliesCmd struct {
 	Files   []string `arg:"" name:"file" help:"Saved emails (.eml or .msg), a folder of them, a CSV export or rows copied from your inbox. Use - to read standard input."`
 	Rejects string   `placeholder:"FILE" type:"path" help:"Save the replies that you need to decide to this CSV file, with the reasons."`
 	Save    []string `sep:"none" placeholder:"SOURCE" xor:"saving" help:"Also save a message from an arrival that was left for you to decide. Name it as the import does, such as reply.eml. Repeat this option for each message."`
-	DryRun  bool     `xor:"saving" help:"Show what would be imported without changing anything."`
+	DryRun  bool     `xor:"saving,adding" help:"Show what would be imported without changing anything."`
 
 	Accept     []string `sep:"none" placeholder:"SOURCE" help:"Also accept a reply that was left for you to decide. Name it as the import does. Repeat this option for each reply."`
+	Add        []string `name:"add-colleague" sep:"none" placeholder:"SOURCE" xor:"adding" help:"Add the sender of a request from the support page as a colleague. Name it as the import does. Repeat this option for each request."`
 	Signatures bool     `help:"Also save the answers where the only doubt is the signature. Read them with --dry-run first."`
 	Offers     bool     `help:"Import the offers of rooms or help among the emails, instead of the replies."`
 
@@ -62,6 +64,8 @@ type replyOut struct {
 	Doubtful      string `json:"doubtful,omitempty"`
 	SignatureOnly bool   `json:"signature_only,omitempty"`
 	WithNote      bool   `json:"with_note,omitempty"`
+
+	AsksFor string `json:"asks_for,omitempty"` // a kind of help, in a request from the support page
 }
 
 func (c *importRepliesCmd) read() (reply.Mail, error) {
@@ -114,6 +118,11 @@ func (c *importRepliesCmd) Run(e *env) error {
 		}
 		for _, source := range c.Save {
 			if err := plan.SaveAnyway(e.ctx, s, source); err != nil {
+				return stoppedAfter(plan.Count(reply.Saved), err)
+			}
+		}
+		for _, source := range c.Add {
+			if err := plan.AddColleague(e.ctx, s, source); err != nil {
 				return stoppedAfter(plan.Count(reply.Saved), err)
 			}
 		}
@@ -200,15 +209,23 @@ func (c *importRepliesCmd) answerFor(plan *reply.Plan) repliesAnswer {
 		Unchanged: plan.Count(reply.Unchanged), DryRun: c.DryRun,
 	}}
 	for _, it := range plan.Items {
+		about, asksFor := it.About, ""
+		if it.Support != nil {
+			about, asksFor = it.Support.Person, it.Support.Kind.String()
+		}
 		a.Replies = append(a.Replies, replyOut{
-			it.Source, it.Sender(), it.Subject, idText(it.About), it.Answer(), it.Outcome, it.Reason, waysOut(waysToDecide(&it)),
-			it.Text(), it.Doubtful(), it.SignatureOnly(), it.WithNote(),
+			it.Source, it.Sender(), it.Subject, idText(about), it.Answer(), it.Outcome, it.Reason, waysOut(waysToDecide(&it)),
+			it.Text(), it.Doubtful(), it.SignatureOnly(), it.WithNote(), asksFor,
 		})
 	}
 	return a
 }
 
 func waysToDecide(it *reply.Item) []marketplace.Way {
+	if r := it.Support; r != nil && !r.Person.IsZero() {
+		ask := match.AskInTurn{Requests: []match.Request{{Need: match.Need{Arrival: r.Person, Kind: r.Kind}}}}
+		return []marketplace.Way{{Label: "Find a volunteer", Do: ask}}
+	}
 	if it.Outcome != reply.ToDecide || it.Request == nil {
 		return nil
 	}
@@ -234,6 +251,8 @@ func printReplies(p *paper, plan *reply.Plan) {
 		}
 		if showWays(p, waysToDecide(&it)); it.SaveAnyway() != nil {
 			p.f("    Save as a task: add --save %q\n", it.Source)
+		} else if it.Support != nil && it.Support.Person.IsZero() {
+			p.f("    Add as a colleague: add --add-colleague %q\n", it.Source)
 		} else if it.SignatureOnly() {
 			p.f("    If that is only a signature: add --signatures\n")
 		} else if it.Choice() == "accept" {

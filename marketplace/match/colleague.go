@@ -43,6 +43,17 @@ func Colleagues(v marketplace.View, org string) ([]Colleague, error) {
 	})
 }
 
+// Covered says why a need takes no more requests: a volunteer has accepted, or is being asked. Otherwise it is empty.
+func Covered(v marketplace.View, n Need) (string, error) {
+	return withRoster(v, func(r *roster) (string, error) {
+		s, err := r.seekerFor(n)
+		if err != nil {
+			return "", err
+		}
+		return r.whyCovered(s), nil
+	})
+}
+
 // RemoveColleague closes a colleague's record, ends their open pairings and erases the details that the user may erase.
 type RemoveColleague struct{ Colleague marketplace.ID }
 

@@ -13,7 +13,7 @@ import (
 const pageContacts = "Useful contacts and events"
 
 // readContacts chooses only by profession, so that a pack reveals nothing about its reader's faith or health.
-func (p *Pack) readContacts(ctx context.Context, from Source) error {
+func (p *Pack) readContacts(ctx context.Context, from any) error {
 	source, ok := from.(directory.Source)
 	if !ok {
 		return nil
@@ -47,9 +47,17 @@ func (p *Pack) directoryEvents() (all []event) {
 }
 
 func (d *document) usefulContacts() {
+	if len(d.contacts) > 0 {
+		d.fold(pageContacts, "Counselling, helplines, unions")
+		d.listContacts()
+	}
+}
+
+// listContacts adds the directory's entries in some categories, or in all of them if none is given.
+func (d *document) listContacts(only ...directory.Category) {
 	for i, it := range d.contacts {
-		if i == 0 {
-			d.fold(pageContacts, "Counselling, helplines, unions")
+		if only != nil && !slices.Contains(only, it.Category) {
+			continue
 		}
 		if i == 0 || it.Category != d.contacts[i-1].Category {
 			d.heading = it.Category.Label()

@@ -160,7 +160,9 @@ func (d *document) topic(key string, facts ...string) {
 // topicText adds what the trust has written, or else the default.
 func (d *document) topicText(key string) {
 	t, _ := TopicOf(key)
-	if t.atHome != "" {
+	if d.forEveryone {
+		t.text = cmp.Or(t.forEveryone, t.text)
+	} else if t.atHome != "" {
 		t.text = d.ifHosted(t.text, t.atHome)
 	}
 	paragraphs := d.written(key)

@@ -61,6 +61,8 @@ type Pack struct {
 
 	contacts []directory.Item
 	photos   photoSource // may be nil
+
+	forEveryone bool // it is a [SupportPage], so there is no arrival
 }
 
 type stay struct {

@@ -29,12 +29,18 @@ type Topic struct {
 	text string // what the pack says while nobody has written it
 	rule string // and before it, the key of a text in assets/reference/uk_rules.csv
 
-	atHome  string // replaces text for someone who has no host
-	caution string // follows text, in bold
+	atHome      string // replaces text for someone who has no host
+	forEveryone string // replaces text on the support page
+	caution     string // follows text, in bold
 }
 
-const ifHarassed = "Write down what happened, when it happened and who saw it. " +
-	"Then tell someone named in this pack, a union or the Freedom to Speak Up guardian."
+const (
+	keepARecord = "Write down what happened, when it happened and who saw it. "
+	ifHarassed  = keepARecord + "Then tell someone named in this pack, a union or the Freedom to Speak Up guardian."
+
+	renting = "Start looking well before you need to move. Letting agents usually ask for your passport, a right to rent " +
+		"share code, proof of income and a reference.\nThey may also ask for a guarantor, who promises to pay the rent if you cannot."
+)
 
 // Topics is all of them, in the order of the pack. Those that are not printed in it come last.
 var Topics = []Topic{
@@ -106,6 +112,8 @@ var Topics = []Topic{
 			"bullying or harassment, and what happens next.",
 		text:   "Nobody has the right to bully or harass you. This applies to colleagues, patients and hosts. " + ifHarassed,
 		atHome: "Nobody has the right to bully or harass you. This applies to colleagues and patients. " + ifHarassed,
+		forEveryone: "Nobody has the right to bully or harass you. " + keepARecord +
+			"Then tell a manager, a union or the Freedom to Speak Up guardian.",
 	},
 	{
 		Key: "guardian", Page: pageWrong, Heading: "Speaking up in confidence", Hint: "List any other ways to speak up. " +
@@ -154,9 +162,7 @@ var Topics = []Topic{
 	{
 		Key: topicNextHome, Page: pageRoom, Heading: "Your next home", Hint: "Say where to look, what letting agents ask for " +
 			"and whether your trust can be a guarantor.",
-		text: "Start looking well before you need to move. Letting agents usually ask for your passport, a right to rent " +
-			"share code, proof of income and a reference.\nThey may also ask for a guarantor, who promises to pay " +
-			"the rent if you cannot. Your recruitment lead can give you a letter about your job and your stay.",
+		text: renting + " Your recruitment lead can give you a letter about your job and your stay.", forEveryone: renting,
 	},
 
 	{Key: "safeguarding", Page: pageNone, Heading: "Safeguarding contact", Hint: "Say in English how to contact your " +

@@ -109,9 +109,7 @@ func (g *guestEmail) find(v marketplace.View, id marketplace.ID) error {
 
 // ownWords returns what she wrote, without prompts that she left empty. It is empty if she only signed her name.
 func (g *guestEmail) ownWords() string {
-	lines := slices.DeleteFunc(typed(strings.Split(g.lines, "\n")), func(line string) bool {
-		return slices.ContainsFunc(strings.Split(g.link.Prompts, "\n"), func(prompt string) bool { return strings.TrimSpace(prompt) == line })
-	})
+	lines := slices.DeleteFunc(typed(strings.Split(g.lines, "\n")), g.link.IsPrompt)
 	if g.link.Subject != "" && read(lines, "", g.guest.name, g.Name).says() == saysNothing {
 		lines = nil
 	}

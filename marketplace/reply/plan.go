@@ -44,6 +44,8 @@ type Item struct {
 
 	First marketplace.ID // of an outing: the request whose row also stands for this one. See [Plan.Rows]
 
+	Support *SupportRequest // set if it came from the support page, and the lead has to find a volunteer
+
 	question *question
 	task     task
 	command  marketplace.Command
@@ -99,6 +101,9 @@ func (it *Item) Answer() string {
 func (it *Item) Status() string {
 	if status := map[Outcome]string{Ready: "New task", Saved: "Saved as a task"}[it.Outcome]; it.IsArrival && status != "" {
 		return status
+	}
+	if it.Support != nil && it.Outcome == Saved {
+		return "Added as a colleague"
 	}
 	if it.bounced && it.command != nil {
 		return "Not delivered"
@@ -156,6 +161,9 @@ type planner struct {
 	known   map[string][]*question     // by reference
 	outings map[replylink.Tag][]string // the references that an outing's tag covers
 	senders map[string]sender          // by address and by name; nil until they are needed
+	open    []openRecord               // those of arrivals are read with the senders
+
+	hasColleagues bool // in open
 }
 
 // Preview decides each email, and saves nothing.
@@ -209,6 +217,10 @@ func (p *planner) itemsOf(m Message, references []string) (items []Item, err err
 	}
 	if link, ok := s.guestLink(); ok && !m.bounced {
 		it, err := p.fromArrival(m, s, link)
+		return []Item{it}, err
+	}
+	if link, ok := s.supportLink(); ok && !m.bounced {
+		it, err := p.fromSupportPage(m, s, link)
 		return []Item{it}, err
 	}
 	if group := p.outings[s.tag]; group != nil {

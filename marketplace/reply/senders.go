@@ -56,6 +56,8 @@ func (p *planner) readSenders() error {
 		for _, a := range arrivals {
 			if !a.JoinedTo.IsZero() {
 				a.Arrival = marketplace.ID{}
+			} else if !a.Closed {
+				p.open = append(p.open, openRecord{id: a.Arrival, name: a.Name, email: a.Personal.Email, isArrival: true})
 			}
 			add(a.Personal.Email, sender{name: a.Name, arrival: a.Arrival})
 		}

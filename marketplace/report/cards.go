@@ -25,7 +25,7 @@ func (c Call) text() string { return c.Who + ": " + c.Contact }
 
 // link is empty unless the whole contact can be dialled.
 func (c Call) link() string {
-	for _, r := range phoneRuns(c.Contact) {
+	for _, r := range phoneRuns("call " + c.Contact) { // a short number, such as 116 123, is only found after such a word
 		if r.Text == c.Contact {
 			return r.Link
 		}

@@ -10,6 +10,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/internal/rolehelp"
+	"settle.example/settle/app/internal/supportform"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -157,12 +158,12 @@ func (s *screen) load() {
 func (s *screen) firstLoaded() {
 	s.owner.Objects = []fyne.CanvasObject{xwidget.Sized(330, ui.OwnerField(s.desk, ui.Route{Page: s.route.Page, With: s.route.With}, s.orgs.Recorded))}
 	if s.mayEdit() {
-		s.header.SetActions(
+		s.header.SetActions(supportform.Before(s.desk, s.data,
 			xwidget.NewIconButton(xwidget.Secondary, look.IconDownload, "Export", s.export),
 			xwidget.NewIconButton(xwidget.Secondary, look.IconUpload, "Import", func() { s.importFile("") }),
 			xwidget.NewIconButton(xwidget.Primary, look.IconPlus, "Add an entry", func() {
 				s.edit(directory.Item{Details: directory.Details{Category: directory.Category(s.category.Value())}})
-			}))
+			}))...)
 	}
 	if it, ok := s.directory.Item(s.route.ID); ok {
 		s.showItem(it)

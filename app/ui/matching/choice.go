@@ -7,6 +7,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
@@ -56,8 +57,8 @@ func (s *cohort) filters() fyne.CanvasObject {
 		xwidget.Prefixed(300, "Arriving from", &s.from.TextField), xwidget.Prefixed(260, "Before", &s.to.TextField),
 	}
 	if ref, org := s.desk.Reference(), s.choice.Org; s.desk.Me().SeesSeveralTrusts() || org != "" {
-		trusts := append([]xwidget.Option{{Label: "All trusts"}}, trustOptions(ref)...)
-		row = append(row, xwidget.Sized(280, selectOf("Trust", trusts, org, ref.OrganisationName(org), func(o xwidget.Option) {
+		trusts := append([]xwidget.Option{{Label: "All trusts"}}, parts.TrustOptions(ref)...)
+		row = append(row, xwidget.Sized(280, parts.SelectOf("Trust", trusts, org, ref.OrganisationName(org), func(o xwidget.Option) {
 			s.choice.Org = o.Value
 			s.propose()
 		})))

@@ -7,9 +7,10 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/colleagueform"
+	"settle.example/settle/app/internal/supportform"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
@@ -28,9 +29,9 @@ type colleagues struct {
 
 // Content implements [ui.Screen].
 func (s *colleagues) Content() fyne.CanvasObject {
-	add := func() { s.edit(match.Colleague{}) }
+	add := func() { colleagueform.Form{}.Show(s.desk) }
 	s.header = xwidget.NewPageHeader("Colleagues", "International colleagues who already live in the UK and would like support.",
-		xwidget.NewIconButton(xwidget.Primary, look.IconPlus, "Add a colleague", add))
+		supportform.Before(s.desk, s.data, xwidget.NewIconButton(xwidget.Primary, look.IconPlus, "Add a colleague", add))...)
 	s.search = xwidget.NewSearchField("Search by name, workplace or volunteer")
 	s.search.SetText(s.route.Get("text"))
 	s.search.OnChanged = func(string) { s.list() }
@@ -90,7 +91,7 @@ func (s *colleagues) open(c match.Colleague) {
 	}
 	add(button, "Find a mentor", s.goes(ui.FindVolunteer(match.Need{Arrival: c.Colleague, Kind: marketplace.OfferMentor})))
 	add(button, "Find a career coach", s.goes(ui.FindVolunteer(match.Need{Arrival: c.Colleague, Kind: marketplace.OfferCoach})))
-	add(quietButton, "Edit details", func() { s.edit(c) })
+	add(quietButton, "Edit details", func() { colleagueform.Form{Record: c.RecordColleague, Title: c.Name}.Show(s.desk) })
 	if src, ok := s.data.(held.Source); ok {
 		add(quietButton, "Save a copy of their data", func() { ui.SaveHeld(s.desk, src, c.Colleague) })
 	}
@@ -103,52 +104,4 @@ func (s *colleagues) remove(c match.Colleague) {
 		Title: "Remove " + c.Name + "?", Verb: "Remove", Keep: "Go back", Destructive: true,
 		Body: "Any help arranged for them will end, and their personal details will be erased. You cannot undo this.",
 	}, func() { s.desk.Act(match.RemoveColleague{Colleague: c.Colleague}, c.Name+" has been removed.", nil) })
-}
-
-// edit adds a colleague or changes one.
-func (s *colleagues) edit(c match.Colleague) {
-	record := c.RecordColleague
-	record.Org = cmp.Or(record.Org, s.desk.Me().Org)
-	texts := map[*string]*xwidget.TextField{}
-	text := func(label string, value *string) fyne.CanvasObject {
-		texts[value] = xwidget.NewTextField("")
-		texts[value].SetText(*value)
-		return xwidget.NewField(label, "", texts[value])
-	}
-	fields := []fyne.CanvasObject{text("Given name", &record.Personal.Given), text("Family name", &record.Personal.Family)}
-	fields = append(append(fields, s.jobFields(&record)...), text("Their manager (will not be asked to help them)", &record.Manager),
-		text("Phone", &record.Personal.Phone), text("Preferred contact method", &record.ContactBy))
-	wishes := xwidget.Columns(2, 240, look.Space16, standing.MatchByField("They would like a volunteer who", &record.MatchBy),
-		listing.LanguagesField(s.desk.Reference(), "Languages they speak", &record.Languages))
-	ui.ActForm{
-		Title: cmp.Or(c.Name, "Add a colleague"), Verb: "Save", Cancel: "Cancel", Toast: "The colleague’s details have been saved.",
-		Content: []fyne.CanvasObject{xwidget.Columns(2, 240, look.Space16, fields...), wishes},
-		Command: func() marketplace.Command {
-			for value, input := range texts {
-				*value = strings.TrimSpace(input.Text())
-			}
-			return record
-		},
-	}.Show(s.desk)
-}
-
-func (s *colleagues) jobFields(record *marketplace.RecordColleague) (fields []fyne.CanvasObject) {
-	ref := s.desk.Reference()
-	add := func(label string, options []xwidget.Option, value *string, name string) {
-		fields = append(fields, xwidget.NewField(label, "", selectOf(label, options, *value, name, func(o xwidget.Option) { *value = o.Value })))
-	}
-	groups, sites := []xwidget.Option{{Label: "Not known"}}, []xwidget.Option{{Label: "Not known"}}
-	for _, g := range ref.StaffGroupsByLabel() {
-		groups = append(groups, xwidget.Option{Value: g.Code, Label: g.Label})
-	}
-	workplaces, _ := ref.SitesLocalFirst(record.Org)
-	for _, site := range workplaces {
-		sites = append(sites, xwidget.Option{Value: site.Code, Label: site.Name, Note: site.Postcode})
-	}
-	add("Staff group", groups, &record.Group, "")
-	add("Workplace", sites, &record.Site, ref.SiteName(record.Site))
-	if s.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
-		add("Employer", trustOptions(ref), &record.Org, ref.OrganisationName(record.Org))
-	}
-	return fields
 }

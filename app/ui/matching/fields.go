@@ -1,7 +1,6 @@
 package matching
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -10,7 +9,6 @@ import (
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/assets"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
 )
@@ -98,24 +96,4 @@ func (p *page) newDayField(value marketplace.Date, changed func()) *xwidget.Date
 func sized(width float32, label string, input xwidget.Input) fyne.CanvasObject {
 	f := xwidget.NewField(label, "", input)
 	return container.NewGridWrap(fyne.NewSize(width, f.HeightFor(width)), f)
-}
-
-// selectOf keeps a value that is not among the options, under the label given.
-func selectOf(question string, options []xwidget.Option, value, label string, changed func(xwidget.Option)) *xwidget.Select {
-	if !slices.ContainsFunc(options, func(o xwidget.Option) bool { return o.Value == value }) {
-		options = append(options, xwidget.Option{Value: value, Label: cmp.Or(label, value)})
-	}
-	input := xwidget.NewSelect(options[0].Label, options, changed)
-	input.SetValue(value)
-	return xwidget.Named(question, input)
-}
-
-func trustOptions(ref *assets.Reference) (all []xwidget.Option) {
-	for _, o := range ref.LocalOrganisations() {
-		if o.Until.IsZero() {
-			all = append(all, xwidget.Option{Value: o.Code, Label: ref.OrganisationName(o.Code), Note: o.Code})
-		}
-	}
-	slices.SortFunc(all, func(a, b xwidget.Option) int { return cmp.Compare(a.Label, b.Label) })
-	return all
 }

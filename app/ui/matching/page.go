@@ -121,6 +121,9 @@ func (*page) Help() []ui.HelpSection {
 		{Heading: "Waiting for help", Body: "People are listed until a volunteer accepts, their step is done or they no longer " +
 			"need the help. Select a person to find a volunteer. If a mentor or coach has no contact recorded after 4 weeks, " +
 			"Settle asks whether they have met."},
+		{Heading: "Support page", Body: "Any international colleague can ask for a mentor, coach or buddy from your trust’s support " +
+			"page. Select “Save support page”, and put it on your intranet. Their emails go to your team’s mailbox. " +
+			"On the Requests page, select “Import replies” to add them."},
 		{Heading: "How volunteers are suggested", Body: "Settle suggests volunteers who are available and have time to " +
 			"help another person. It only matches by language or experience of moving to the UK if the person has asked " +
 			"for this. It never suggests the person’s own manager, supervisor or recruitment lead."},

@@ -7,6 +7,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/supportform"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
@@ -32,7 +33,8 @@ type waitingList struct {
 // Content implements [ui.Screen].
 func (s *waitingList) Content() fyne.CanvasObject {
 	s.filter = waiting.Filter{Org: s.route.Get("org"), Recent: s.route.Get("recent") != ""}
-	s.header = xwidget.NewPageHeader("Volunteers", "", xwidget.NewButton(xwidget.Primary, "Find volunteers", s.findVolunteers))
+	s.header = xwidget.NewPageHeader("Volunteers", "",
+		supportform.Before(s.desk, s.data, xwidget.NewButton(xwidget.Primary, "Find volunteers", s.findVolunteers))...)
 	s.search, s.doubt = xwidget.NewSearchField("Search by name, trust or type of help"), xwidget.VBox(0)
 	s.search.OnChanged = func(string) { s.list() }
 	columns := []xwidget.Column[waiting.Person]{

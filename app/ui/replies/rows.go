@@ -213,6 +213,9 @@ func (p *Panel) rowOf(it *reply.Item) fyne.CanvasObject {
 	if it.Reason != "" {
 		lines = append(lines, xwidget.NewText(xwidget.Muted, p.reasonOf(it)))
 	}
+	if it.Outcome == reply.ToDecide && it.Support != nil {
+		return xwidget.VBox(look.Space8, xwidget.VBox(2, lines...), xwidget.Row(0, p.supportButton(it)))
+	}
 	if it.Outcome != reply.ToDecide || it.About.IsZero() {
 		return xwidget.VBox(2, lines...)
 	}

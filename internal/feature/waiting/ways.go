@@ -28,6 +28,21 @@ func Ways(j *marketplace.Journey, h marketplace.WantedHelp) []marketplace.Way {
 	return []marketplace.Way{find}
 }
 
+// Want adds one wish to someone's answers, so that they are listed until a volunteer accepts.
+type Want struct {
+	Arrival marketplace.ID
+	Kind    marketplace.OfferKind
+}
+
+// Decide implements [marketplace.Command].
+func (c Want) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+	change, err := setWish(v, c.Arrival, c.Kind, marketplace.WishYes)
+	if err != nil {
+		return nil, err
+	}
+	return change.Decide(v)
+}
+
 // Withdraw removes one wish from someone's answers. Those are encrypted, whereas a tick would name the help.
 type Withdraw struct {
 	Arrival marketplace.ID

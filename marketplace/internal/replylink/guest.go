@@ -1,12 +1,22 @@
 package replylink
 
-import "settle.example/settle/marketplace"
+import (
+	"slices"
+	"strings"
+
+	"settle.example/settle/marketplace"
+)
 
 // GuestLink is a link in an arrival's pack. Packs that have been sent contain its subject and prompts, so they never change.
 type GuestLink struct {
 	Topic   marketplace.MessageTopic
 	Subject string
 	Prompts string // the start of the email's text
+}
+
+// IsPrompt reports whether a line is one of the prompts, without an answer.
+func (l GuestLink) IsPrompt(line string) bool {
+	return slices.ContainsFunc(strings.Split(l.Prompts, "\n"), func(prompt string) bool { return strings.TrimSpace(prompt) == line })
 }
 
 // GuestLinks is all of them.

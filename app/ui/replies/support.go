@@ -1,0 +1,55 @@
+package replies
+
+import (
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/internal/colleagueform"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/reply"
+)
+
+// supportButton takes a request from the support page to its next step.
+func (p *Panel) supportButton(it *reply.Item) fyne.CanvasObject {
+	request := *it.Support
+	if request.Person.IsZero() {
+		return ui.CompactButton(xwidget.Secondary, "Add as a colleague", func() { p.addColleague(*it) })
+	}
+	return ui.CompactButton(xwidget.Secondary, "Find a "+strings.ToLower(request.Kind.Label()), func() {
+		if p.saver.Visible() { // leaving the page would lose them
+			p.desk.Toast("Save the replies first, then find a volunteer.", nil)
+			return
+		}
+		p.desk.Act(request, "", func(marketplace.Receipt) { p.findVolunteer(request) })
+	})
+}
+
+func (p *Panel) addColleague(it reply.Item) {
+	request := *it.Support
+	form := colleagueform.Form{Record: request.Details, Body: it.Summary}
+	if words := it.Excerpt(); words != "" {
+		form.Body += " They wrote: “" + words + "”"
+	}
+	form.Command = func(details marketplace.RecordColleague) marketplace.Command {
+		request.Details = details
+		return request
+	}
+	form.Done = func(r marketplace.Receipt) {
+		request.Person = r.Subjects[0]
+		it.Support = &request
+		p.dealt[keyOf(&it)] = dealt{it, "Added as a colleague"}
+		p.show()
+		if len(p.mail.Messages) == 1 { // otherwise the lead has more to read here first
+			p.findVolunteer(request)
+		}
+	}
+	form.Show(p.desk)
+}
+
+func (p *Panel) findVolunteer(r reply.SupportRequest) {
+	p.desk.Go(ui.FindVolunteer(match.Need{Arrival: r.Person, Kind: r.Kind}))
+}

@@ -1,0 +1,57 @@
+package replies_test
+
+import (
+	"testing"
+
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/match"
+)
+
+const supportRequest = "From: Remi Cole <remi@example.org>\nSubject: I would like a mentor (support page)\n\nMy job and where I work: Ward 5"
+
+func onlyColleague(t *testing.T, s *store) match.Colleague {
+	all, err := match.Colleagues(s.View(), "")
+	expect.NoError(t, err)
+	expect.Len(t, all, 1)
+	return all[0]
+}
+
+func TestASupportRequestFillsInTheFormAndLeadsToAVolunteer(t *testing.T) {
+	desk, s, panel := open(t)
+	desk.Do = s.Try
+	panel.Pasted(supportRequest)
+	uitest.Wants(t, desk.Page(), "Remi Cole has asked for a mentor.")
+	uitest.Press(t, desk, "Add as a colleague")
+	form, save := desk.Dialogs[0].Content, desk.Dialogs[0].Verbs[1].Do
+	uitest.Wants(t, form, "Ward 5")
+	email := uitest.Find(form, func(f *xwidget.Field) bool { return f.Label == "Email" }).Control.(*xwidget.TextField)
+	expect.Equal(t, email.Text(), "remi@example.org")
+	email.SetText("remi")
+	save()
+	expect.Len(t, desk.Done, 0)
+	email.SetText("remi@example.org")
+	save()
+	remi := onlyColleague(t, s)
+	expect.Equal(t, remi.Personal, m.Personal{Given: "Remi", Family: "Cole", Email: "remi@example.org"})
+	expect.Equal(t, desk.Routes, []ui.Route{ui.FindVolunteer(match.Need{Arrival: remi.Colleague, Kind: m.OfferMentor})})
+}
+
+func TestAddingAColleagueLosesNoOtherReply(t *testing.T) {
+	desk, s, panel := open(t)
+	desk.Do = s.Try
+	panel.Pasted(supportRequest)
+	panel.Pasted(s.row("Nora Field"))
+	uitest.Press(t, desk, "Add as a colleague")
+	desk.Dialogs[0].Verbs[1].Do()
+	panel.Reload(m.Change{})
+	uitest.Wants(t, desk.Page(), "Added as a colleague")
+	uitest.Press(t, desk, "Find a mentor")
+	expect.Len(t, desk.Routes, 0)
+	uitest.Press(t, desk, "Save 1 reply")
+	uitest.Press(t, desk, "Find a mentor")
+	expect.Equal(t, desk.Routes, []ui.Route{ui.FindVolunteer(match.Need{Arrival: onlyColleague(t, s).Colleague, Kind: m.OfferMentor})})
+}

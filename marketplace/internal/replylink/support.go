@@ -1,0 +1,19 @@
+package replylink
+
+import "settle.example/settle/marketplace"
+
+// The questions in a request from the support page. Pages that have been published contain them, so they never change.
+const (
+	AskName  = "My full name:"
+	AskPhone = "My phone number:"
+	askJob   = "My job and where I work:"
+
+	supportPrompts = AskName + " \n" + askJob + " \n" + AskPhone + " \n"
+)
+
+// SupportLinks is the links on the support page. They have no tag, because anyone may use them.
+var SupportLinks = []GuestLink{
+	{marketplace.MessageMentor, "I would like a mentor (support page)", supportPrompts},
+	{marketplace.MessageCoach, "I would like a coach (support page)", supportPrompts},
+	{marketplace.MessageBuddy, "I would like a buddy (support page)", supportPrompts},
+}

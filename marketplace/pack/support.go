@@ -1,0 +1,108 @@
+package pack
+
+import (
+	"context"
+	"io"
+	"slices"
+	"time"
+
+	"settle.example/settle/assets"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/directory"
+	"settle.example/settle/marketplace/internal/replylink"
+	"settle.example/settle/marketplace/report"
+	"settle.example/settle/marketplace/signup"
+)
+
+// SupportSource is the queries that a support page is read from.
+type SupportSource interface {
+	directory.Source
+	Me(ctx context.Context) (marketplace.Me, error)
+	Words(ctx context.Context, org string) (marketplace.Words, error)
+	Guardians(ctx context.Context) ([]marketplace.Guardian, error)
+	Offers(ctx context.Context, f marketplace.OfferFilter) ([]marketplace.OfferRow, error)
+}
+
+// SupportPage is the guide without a guest, for any international colleague at the user's trust.
+type SupportPage struct {
+	Trust   string
+	Mailbox string // where requests go; empty if the trust has not entered one
+
+	guide   Pack
+	offered []replylink.GuestLink
+}
+
+// ReadSupportPage gathers the page for a lead or a coordinator.
+func ReadSupportPage(ctx context.Context, from SupportSource, ref *assets.Reference, now time.Time) (*SupportPage, error) {
+	me, err := from.Me(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if !me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+		return nil, marketplace.Errorf(marketplace.NotAllowed, "Only a lead or a coordinator can save the support page. Ask one of them.")
+	}
+	s := &SupportPage{Trust: ref.OrganisationName(me.Org), guide: Pack{me: me, made: now.In(marketplace.London), forEveryone: true}}
+	p := &s.guide
+	p.Arrival.Org, p.Facts.OrgName, p.Journey.Today = me.Org, s.Trust, marketplace.DateOf(now)
+	if p.Facts.Words, err = from.Words(ctx, me.Org); err != nil {
+		return nil, err
+	}
+	s.Mailbox = signup.Mailbox(p.Facts.Words, me.Org)
+	guardians, err := from.Guardians(ctx)
+	if err != nil {
+		return nil, err
+	}
+	p.Facts.SpeakUp = slices.DeleteFunc(guardians, func(g marketplace.Guardian) bool { return !g.Serving || !g.Local })
+	if err := p.readContacts(ctx, from); err != nil {
+		return nil, err
+	}
+	return s, s.readOffered(ctx, from)
+}
+
+// readOffered counts a volunteer who has no free place today, because the page is used for months.
+func (s *SupportPage) readOffered(ctx context.Context, from SupportSource) error {
+	isCurrent := func(o marketplace.OfferRow) bool {
+		return o.State.IsOffered() && o.Facts.From <= s.guide.Journey.Today && !o.Clearance.Barred() && !marketplace.IsConfidentialHelp(o.Title)
+	}
+	for _, link := range replylink.SupportLinks {
+		kind, _ := link.Topic.Help()
+		offers, err := from.Offers(ctx, marketplace.OfferFilter{Kind: &kind})
+		if err != nil {
+			return err
+		}
+		if slices.ContainsFunc(offers, isCurrent) {
+			s.offered = append(s.offered, link)
+		}
+	}
+	return nil
+}
+
+// Check refuses a page that gives no way to reach the team.
+func (s *SupportPage) Check() error {
+	hasPhone := slices.ContainsFunc(s.guide.written("phone"), func(p marketplace.Paragraph) bool { return phoneNumber.MatchString(p.Text) })
+	if s.Mailbox != "" || hasPhone {
+		return nil
+	}
+	return marketplace.Errorf(marketplace.Refused, "Colleagues need a way to contact your team. "+
+		"Enter your team’s mailbox, or add a phone number to “Who to call” in the pack text.").On(topicMailbox)
+}
+
+// Advice says what the page has to leave out. It may be empty.
+func (s *SupportPage) Advice() string {
+	if len(s.offered) > 0 {
+		return ""
+	}
+	return "Nobody is offering to be a mentor, coach or buddy, so colleagues cannot ask for one yet. Save the page again when someone offers."
+}
+
+// WriteHTML writes a page that needs no network or scripts.
+func (s *SupportPage) WriteHTML(w io.Writer) error {
+	if err := s.Check(); err != nil {
+		return err
+	}
+	d := supportDocument{document{Pack: &s.guide, onScreen: true}, s}
+	d.compose()
+	r := d.handout("Support for colleagues from overseas", "")
+	r.Subtitle, r.Notes = "However long you have been here", []string{"In an emergency, call 999."}
+	return report.WriteHTML(w, r)
+}

@@ -1,0 +1,214 @@
+package pack_test
+
+import (
+	"context"
+	"html"
+	"net/url"
+	"regexp"
+	"strings"
+	"testing"
+
+	"settle.example/settle/assets"
+	"settle.example/settle/internal/feature/waiting"
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/directory"
+	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/reply"
+	"settle.example/settle/marketplace/signup"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+// withOffers is a store whose volunteers are given.
+type withOffers struct {
+	*sqlite.Store
+	offers []m.OfferRow
+}
+
+func (s withOffers) Offers(_ context.Context, f m.OfferFilter) (all []m.OfferRow, _ error) {
+	for _, o := range s.offers {
+		if o.Facts.Kind == *f.Kind {
+			all = append(all, o)
+		}
+	}
+	return all, nil
+}
+
+func offerOf(kind m.OfferKind) m.OfferRow {
+	return m.OfferRow{Facts: m.OfferFacts{Kind: kind}, State: m.OfferOpen, Title: "Joan’s help", Volunteer: "Joan Mensah"}
+}
+
+func newTrust(t *testing.T) *world {
+	w := newWorld(t, landing(1, 25, 9))
+	w.do(m.SetWords{Org: "RA2", Topic: "mailbox", Text: "team@example.org"})
+	return w
+}
+
+func (w *world) supportPage(offers ...m.OfferRow) (string, error) {
+	w.t.Helper()
+	ref, err := assets.Builtin()
+	expect.NoError(w.t, err)
+	page, err := pack.ReadSupportPage(w.t.Context(), withOffers{w.store, offers}, ref, w.now)
+	expect.NoError(w.t, err)
+	var out strings.Builder
+	err = page.WriteHTML(&out)
+	return out.String(), err
+}
+
+func (w *world) supportHTML(offers ...m.OfferRow) string {
+	w.t.Helper()
+	page, err := w.supportPage(offers...)
+	expect.NoError(w.t, err)
+	return page
+}
+
+// emailFrom returns what a mail program makes of a button.
+func emailFrom(t *testing.T, page, button, sender string) string {
+	t.Helper()
+	found := regexp.MustCompile(`href="mailto:team@example.org\?([^"]*)">` + button).FindStringSubmatch(page)
+	expect.Len(t, found, 2)
+	query, err := url.ParseQuery(html.UnescapeString(found[1]))
+	expect.NoError(t, err)
+	return "From: " + sender + "\r\nSubject: " + query.Get("subject") + "\r\n\r\n" + query.Get("body")
+}
+
+func (w *world) importReply(email string) *reply.Plan {
+	w.t.Helper()
+	var mail reply.Mail
+	mail.Add("request.eml", strings.NewReader(email))
+	plan, err := reply.Preview(w.t.Context(), w.store, mail)
+	expect.NoError(w.t, err)
+	expect.Len(w.t, plan.Items, 1)
+	return plan
+}
+
+func TestTheSupportPageOnlyOffersHelpThatSomeoneGives(t *testing.T) {
+	w := newTrust(t)
+	for name, c := range map[string]struct {
+		change func(*m.OfferRow)
+		shown  bool
+	}{
+		"open":         {func(*m.OfferRow) {}, true},
+		"full":         {func(o *m.OfferRow) { o.State = m.OfferFull }, true},
+		"paused":       {func(o *m.OfferRow) { o.State = m.OfferPaused }, false},
+		"closed":       {func(o *m.OfferRow) { o.State = m.OfferClosed }, false},
+		"not begun":    {func(o *m.OfferRow) { o.Facts.From = m.DateOf(now) + 1 }, false},
+		"stopped":      {func(o *m.OfferRow) { o.Clearance.Stopped = true }, false},
+		"confidential": {func(o *m.OfferRow) { o.Title = "Counselling" }, false},
+	} {
+		coach := offerOf(m.OfferCoach)
+		c.change(&coach)
+		page := w.supportHTML(offerOf(m.OfferMentor), coach)
+		expect.Contains(t, page, "Ask for a mentor")
+		expect.Lacks(t, page, "Ask for a buddy")
+		if strings.Contains(page, "Ask for a career coach") != c.shown {
+			t.Errorf("%s: the button should be shown: %v", name, c.shown)
+		}
+	}
+}
+
+func TestTheSupportPageIsAboutNobody(t *testing.T) {
+	page := newTrust(t).supportHTML(offerOf(m.OfferMentor))
+	for _, text := range []string{"Joan", "Anju", "Ada Price", "this pack", "your stay", "to travel", "<script"} {
+		expect.Lacks(t, page, text)
+	}
+	for _, text := range []string{"Several people may read it", "Everything here is made up", "Call Samaritans", "call 999"} {
+		expect.Contains(t, page, text)
+	}
+}
+
+func TestTheSupportPageGivesEachServicesOwnDetails(t *testing.T) {
+	w := newTrust(t)
+	for _, c := range directory.Categories() {
+		details := directory.Details{Category: c, Name: "Our <" + string(c) + ">", Phone: "01632 960222", Email: string(c) + "@example.org"}
+		if c == directory.Event {
+			details.Date = m.DateOf(now) + 7
+		}
+		listed, err := w.store.Directory(t.Context(), "RA2")
+		expect.NoError(t, err)
+		w.do(listed.Save(directory.Item{Details: details}))
+	}
+	w.do(m.SetWords{Org: "RA2", Topic: "harassment", Text: "Tell the <b>dignity</b> team."})
+	page := w.supportHTML()
+	for _, c := range directory.Categories() {
+		expect.Contains(t, page, "Our &lt;"+string(c)+"&gt;")
+		expect.Contains(t, page, "mailto:"+string(c)+"@example.org")
+	}
+	expect.Contains(t, page, "Call Our &lt;wellbeing&gt;")
+	expect.Contains(t, page, "Tell the &lt;b&gt;dignity")
+	beforeOffers, _, _ := strings.Cut(page, "Offer a room or help yourself")
+	expect.Lacks(t, beforeOffers, "team@example.org")
+}
+
+func TestWithoutAMailboxTheSupportPageGivesAPhoneNumber(t *testing.T) {
+	w := newWorld(t, landing(1, 25, 9))
+	w.do(m.SetWords{Topic: "mailbox", Text: "another.trust@example.org"})
+	w.do(m.SetWords{Org: "RA2", Topic: "phone", Text: "Ask the switchboard"})
+	_, err := w.supportPage(offerOf(m.OfferMentor))
+	expect.Equal(t, m.CodeOf(err), m.Refused)
+	w.do(m.SetWords{Org: "RA2", Topic: "phone", Text: "Our office, 01632 960100"})
+	page := w.supportHTML(offerOf(m.OfferMentor))
+	expect.Contains(t, page, "01632 960100</a>")
+	expect.Lacks(t, page, "mailto:")
+}
+
+func TestEachButtonLeadsToAColleagueWhoWaitsForThatHelp(t *testing.T) {
+	for _, kind := range []m.OfferKind{m.OfferMentor, m.OfferCoach, m.OfferBuddy} {
+		w := newTrust(t)
+		email := emailFrom(t, w.supportHTML(offerOf(kind)), "Ask for a "+strings.ToLower(kind.Label()), "rc <remi@example.org>")
+		email = strings.NewReplacer("name: ", "name: Remi Cole", "number: ", "number: 07700 900321").Replace(email)
+		expect.Equal(t, signup.IsEmail(email), false)
+		request := *w.importReply(email).Items[0].Support
+		request.Details.ContactBy = "After 6pm"
+		id := w.do(request).Subjects[0]
+
+		colleagues, err := match.Read(t.Context(), w.store, match.Colleagues, "")
+		expect.NoError(t, err)
+		expect.Len(t, colleagues, 1)
+		expect.Equal(t, colleagues[0].Personal, m.Personal{Given: "Remi", Family: "Cole", Email: "remi@example.org", Phone: "07700 900321"})
+		proposal, err := match.Read(t.Context(), w.store, match.Rank, match.Need{Arrival: id, Kind: kind})
+		expect.NoError(t, err)
+		expect.Equal(t, proposal.Caution, "")
+		expect.Equal(t, w.awaited(id), []string{kind.Label()})
+		arrivals, err := w.store.CountArrivals(t.Context(), m.ArrivalFilter{Closed: true})
+		expect.NoError(t, err)
+		expect.Equal(t, arrivals, 1)
+	}
+}
+
+func (w *world) awaited(person m.ID) (labels []string) {
+	list, err := w.store.WaitingForHelp(w.t.Context(), waiting.Filter{})
+	expect.NoError(w.t, err)
+	for _, p := range list.People {
+		for _, h := range p.Awaited {
+			if p.Arrival == person {
+				labels = append(labels, h.Label())
+			}
+		}
+	}
+	return labels
+}
+
+func TestAnArrivalWhoUsesTheSupportPageIsNotAddedAgain(t *testing.T) {
+	w := newTrust(t)
+	email := emailFrom(t, w.supportHTML(offerOf(m.OfferMentor)), "Ask for a mentor", "Anju Kurian <anju@example.org>")
+	it := w.importReply(email).Items[0]
+	expect.Equal(t, it.Support.Person, m.ID{}) // her name is not enough
+	expect.Contains(t, it.Reason, "already has a record")
+
+	w.do(m.EditPersonal{Arrival: w.arrival, Edit: func(p *m.Personal) { p.Email = "anju@example.org" }})
+	it = w.importReply(email).Items[0]
+	expect.Equal(t, it.Status()+": "+it.Summary, "New task: Anju Kurian has asked for a mentor.")
+
+	w.do(m.CloseArrival{Arrival: w.arrival})
+	expect.Equal(t, w.importReply(email).Items[0].Support.Person, m.ID{})
+}
+
+func TestTheSupportPagesOffersCanBeImported(t *testing.T) {
+	w := newTrust(t)
+	for _, button := range []string{"Offer a room", "Offer to be a mentor", "Offer to be a buddy"} {
+		email := emailFrom(t, w.supportHTML(), button, "remi@example.org")
+		expect.Contains(t, w.importReply(strings.Replace(email, "name: ", "name: Remi Cole", 1)).Offers(), "Remi Cole")
+	}
+}

@@ -47,5 +47,5 @@ func GapsOf(arrivals []marketplace.ID, landings []marketplace.Date) Route {
 	if len(landings) > 0 && monthOf(slices.Min(landings)) == monthOf(slices.Max(landings)) {
 		return r.Set("month", monthOf(landings[0]).String())
 	}
-	return r.Set("days", "366")
+	return r
 }

@@ -1,7 +1,6 @@
 package sqlite
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -18,6 +17,9 @@ func (s *Store) Roster(ctx context.Context, f roster.Filter) (all roster.List, e
 	err = s.ask(ctx, func(a *asking) error {
 		q := &rosterQuery{asking: a, filter: f}
 		if all, err = q.choose(ctx); err != nil {
+			return err
+		}
+		if all.Months, err = q.months(ctx); err != nil {
 			return err
 		}
 		return q.complete(ctx, all.People)
@@ -100,7 +102,7 @@ func (q *rosterQuery) group(ctx context.Context) (_ []*roster.Person, err error)
 	return q.peopleWhere(ctx, w)
 }
 
-// due returns the overview, and then anyone else who will be without a bed in its period.
+// due returns the overview, and then the others of its period, who need nothing yet or only a bed.
 func (q *rosterQuery) due(ctx context.Context) ([]*roster.Person, error) {
 	f := today.OverviewFilter{GapFilter: marketplace.GapFilter{Within: q.filter.Days}, Lacking: q.filter.Group == roster.InNeed}
 	f.EveryOrg = q.filter.Org != roster.Supported
@@ -116,7 +118,10 @@ func (q *rosterQuery) due(ctx context.Context) ([]*roster.Person, error) {
 	if err != nil {
 		return nil, err
 	}
-	period := marketplace.Range{From: q.today, To: q.today + marketplace.Date(cmp.Or(f.Within, marketplace.PlannedAhead)) + 1}
+	period := marketplace.Range{From: q.today, To: q.today + marketplace.Date(f.Within) + 1}
+	if f.Within == 0 {
+		period.To = marketplace.MaxDate
+	}
 	end := period.To
 	if q.filter.Text != "" { // which may find anyone
 		end = marketplace.MaxDate
@@ -133,15 +138,42 @@ func (q *rosterQuery) due(ctx context.Context) ([]*roster.Person, error) {
 	if f.Lacking {
 		return people, nil
 	}
+	others, err := q.peopleWhere(ctx, q.alsoIn(period, rows.Journeys))
 	listed := idSet(roster.IDs(people))
-	var w, closed where
-	if q.filter.Closed {
-		closed = landingOn(period)
-		closed.and("a.closed")
+	others = slices.DeleteFunc(others, func(p *roster.Person) bool { return listed[p.Arrival] })
+	slices.SortStableFunc(others, func(a, b *roster.Person) int { return roster.NextFirst(a.Lands.Date(), b.Lands.Date(), q.today) })
+	return append(people, others...), err
+}
+
+// alsoIn chooses who is listed with the overview. With no limit of days, that is everyone whom a lead looks after now: a
+// journey is under way for as long as a step or call can fall due, wherever the guest lives.
+func (q *rosterQuery) alsoIn(period marketplace.Range, underWay []taskrows.Journey) (w where) {
+	landing := landingOn(period)
+	landing.and("(? OR NOT a.closed)", q.filter.Closed)
+	parts := []where{landing, among(q.bedlessBefore(period.To))}
+	if q.filter.Days == 0 {
+		var followed where
+		followed.and("a.arrival IN (SELECT value FROM json_each(?))", list(rowsOfJourneys(underWay)))
+		parts = append(parts, followed, q.staying())
 	}
-	w.either(closed, among(slices.DeleteFunc(q.bedlessBefore(period.To), func(id marketplace.ID) bool { return listed[id] })))
-	others, err := q.peopleWhere(ctx, w)
-	return append(people, slices.DeleteFunc(others, func(p *roster.Person) bool { return listed[p.Arrival] })...), err
+	w.either(parts...)
+	return w
+}
+
+func (q *rosterQuery) months(ctx context.Context) (firsts []marketplace.Date, _ error) {
+	if !q.filter.Months {
+		return nil, nil
+	}
+	var w where
+	w.and("(? OR NOT a.closed)", q.filter.Closed)
+	q.onlyAt(ctx, &w, q.filter.Org)
+	hours, err := collectColumn[marketplace.Instant](ctx, q.asking, "SELECT DISTINCT a.at / 3600 * 3600 FROM arrival a"+w.String(), w.args)
+	for _, hour := range hours { // because SQL does not know when the clocks change
+		firsts = append(firsts, roster.Month(hour.Date()).From)
+	}
+	thisMonth := roster.Month(q.today).From
+	slices.SortFunc(firsts, func(a, b marketplace.Date) int { return roster.NextFirst(a, b, thisMonth) })
+	return slices.Compact(firsts), err
 }
 
 func (q *rosterQuery) bedlessBefore(end marketplace.Date) (people []marketplace.ID) {

@@ -22,7 +22,7 @@ func (q *rosterQuery) complete(ctx context.Context, people []*roster.Person) err
 			return err
 		}
 	}
-	if roster.IsByNeed(f.Sort) || f.Group == roster.Due || len(people) <= mostAssessed {
+	if roster.IsByNeed(f.Sort) || len(people) <= mostAssessed {
 		if err := q.assess(ctx, people); err != nil {
 			return err
 		}

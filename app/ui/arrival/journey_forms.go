@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"settle.example/settle/app/internal/deskwork"
+	"settle.example/settle/app/internal/teamchoice"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/resident"
 	"settle.example/settle/marketplace"
@@ -169,9 +169,13 @@ func (s *screen) askTeam(role marketplace.TeamRole) {
 	if was.Gone {
 		was = marketplace.TeamMember{}
 	}
-	deskwork.Load(s.desk, &s.asking, s.data.Members, func(members []marketplace.MemberRow) {
+	org, arrival := s.journey.Org, s.journey.Arrival
+	read := func(ctx context.Context) ([]xwidget.Option, error) {
+		return teamchoice.Read(ctx, s.data, role, org, arrival)
+	}
+	deskwork.Load(s.desk, &s.asking, read, func(colleagues []xwidget.Option) {
 		outside, contact := textOf(was.Name), textOf(was.Contact)
-		options := append([]xwidget.Option{{Label: "None"}}, standing.Candidates(members, role, s.journey.Org)...)
+		options := append([]xwidget.Option{{Label: "None"}}, colleagues...)
 		who := xwidget.NewSelect("Select a colleague", options, func(xwidget.Option) {
 			outside.SetText("")
 			contact.SetText("")

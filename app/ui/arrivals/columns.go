@@ -31,10 +31,19 @@ func (s *screen) columns() []xwidget.Column[*roster.Person] {
 	for _, n := range needs {
 		all = append(all, xwidget.Column[*roster.Person]{
 			Title: n.title, Width: n.width, HideBelow: n.hideBelow, Sort: string(n.want),
-			Cell: func(p *roster.Person) xwidget.Cell { return s.travel.cell(p.Arrival, p.Lands, n.want, p.Ready[n.want]) },
+			Cell: func(p *roster.Person) xwidget.Cell { return s.needCell(p, n.want) },
 		})
 	}
-	return append(all, xwidget.Column[*roster.Person]{Title: "Notes", Flex: 1, HideBelow: 1000, Cell: s.notesCell})
+	return append(all, xwidget.Column[*roster.Person]{Title: "Notes", Flex: 1, HideBelow: 1000, Cell: s.briefNotesCell})
+}
+
+// needCell leaves out how a settled pickup was arranged, which would be on most rows.
+func (s *screen) needCell(p *roster.Person, want marketplace.Want) xwidget.Cell {
+	need := p.Ready[want]
+	if want == marketplace.WantPickup && need.State == marketplace.ProvisionDone {
+		need.Note = ""
+	}
+	return s.travel.cell(p.Arrival, p.Lands, want, need)
 }
 
 // whoCell gives the trust in a list of several, and otherwise the person's work.
@@ -55,23 +64,12 @@ func (s *screen) landingCell(p *roster.Person) xwidget.Cell {
 		return xwidget.Cell{Text: p.Lands.Date().Short(), Secondary: "Closed"}
 	case p.InUK:
 		return xwidget.Cell{Text: p.Lands.Date().Short(), Secondary: "In the UK"}
-	case marketplace.LandedBy(p.Lands).Time().Before(s.desk.Now()):
-		return xwidget.Cell{Text: p.Lands.Date().Short(), Secondary: "Landed"}
+	case p.Lands.Date() < marketplace.DateOf(s.desk.Now()):
+		return xwidget.Cell{Text: p.Lands.Date().Short()}
 	case marketplace.MayLackTime(p.Lands):
 		return xwidget.Cell{Text: p.Lands.Date().Short(), Secondary: strings.TrimSpace(p.Airport + " " + p.Flight)}
 	}
 	return xwidget.Cell{Text: marketplace.LandingWords(p.Lands, "2 Jan"), Secondary: strings.TrimSpace(p.Airport + " " + p.Flight)}
-}
-
-// otherLacks lists what is missing but has no column.
-func otherLacks(p *roster.Person) (labels []string) {
-	for _, l := range p.Lacks {
-		misfit := l.Gap != nil && l.Gap.Kind == marketplace.GapMisfit // it may be about help that has no column
-		if _, inColumn := p.Ready[l.Want]; !inColumn && (l.Want != marketplace.WantTidying || p.Ready == nil || misfit || l.Reported) {
-			labels = append(labels, l.Title())
-		}
-	}
-	return labels
 }
 
 func dotted(labels []string) string { return strings.Join(labels, " · ") }

@@ -22,7 +22,7 @@ func (s *screen) showEmpty() {
 		s.putEmpty("No matching arrivals", "Try a different search, or remove a filter.",
 			s.buttonTo("Show everyone", withPeriod(ui.To(ui.PageArrivals), everyone)))
 	case f.Group == roster.InNeed:
-		s.putEmpty("Nobody needs anything now", "Select a period to see who is arriving.", nil)
+		s.putEmpty("Nobody needs anything now", "People will appear here if something is missing or late.", nil)
 	default:
 		route := s.route
 		read := func(ctx context.Context) (roster.List, error) {
@@ -42,7 +42,10 @@ func (s *screen) showEmpty() {
 
 // offerOthers leads from an empty period to the people outside it, who are in order of landing.
 func (s *screen) offerOthers(all []*roster.Person) {
-	const title = "Nobody is arriving in this period"
+	title := "Nobody is arriving in this period"
+	if periodOf(s.route) == expectedAndStaying {
+		title = "Nobody is expected or staying"
+	}
 	day := marketplace.DateOf(s.desk.Now())
 	expected := slices.DeleteFunc(slices.Clone(all), func(p *roster.Person) bool { return p.Closed || p.Lands.Date() < day })
 	switch {
@@ -55,7 +58,7 @@ func (s *screen) offerOthers(all []*roster.Person) {
 	default:
 		next := "The next arrival is on " + expected[0].Lands.Date().Long() + "."
 		s.putEmpty(title, xwidget.CountOf(len(expected), "person is", "people are")+" expected. "+next,
-			s.buttonTo("Show everyone expected", withPeriod(s.route, everyoneExpected)))
+			s.buttonTo("Show who is expected and staying", withPeriod(s.route, expectedAndStaying)))
 	}
 }
 

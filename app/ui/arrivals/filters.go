@@ -39,6 +39,7 @@ func (s *screen) filter() roster.Filter {
 
 func (s *screen) filterBar() fyne.CanvasObject {
 	s.period = s.newPeriod()
+	s.showPeriods()
 	line := []fyne.CanvasObject{xwidget.Sized(periodWidth, s.period)}
 	if org := s.route.Get("org"); seesAllTrusts(s.desk) {
 		options := append([]xwidget.Option{{Label: "All trusts"}, {Value: roster.Supported, Label: "Everyone you support"}}, s.trusts(org)...)

@@ -8,14 +8,19 @@ import (
 // Help says what the page is for.
 func (s *screen) Help() []ui.HelpSection {
 	forAll := []ui.HelpSection{
-		{Heading: "Who is listed", Body: "The list shows everyone who is arriving in the period you select. " +
-			"“Plus problems” adds anyone else who needs help now, until their problem is fixed. " +
+		{Heading: "Who is listed", Body: "“Expected and staying” shows everyone who is still to arrive or is staying in a room. " +
+			"It also shows anyone else who may still have calls or steps, for up to a year after they arrive. " +
 			"The people who need help most urgently are at the top. Select a column heading to sort the list."},
 		readyHelp,
-		{Heading: "Late steps", Body: "A step appears on this page once it is 3 days late. " +
-			"In the week before and the week after someone arrives, late steps appear straight away."},
+		{Heading: "Late steps", Body: "A step counts as late on this page after 3 days. " +
+			"In the week before and the week after someone arrives, it counts straight away."},
 	}
 	return rolehelp.For(s.desk, forAll, []ui.HelpSection{
+		{Heading: "Other lists", Body: "“Needs something” shows only the people who have something missing or late, " +
+			"with their late steps and requests for help. “Everyone” includes past arrivals. You can also select a month."},
+		{Heading: "Hand over before you go on leave", Body: "In “Expected and staying”, change “Any lead” to your name. " +
+			"Tick “Select all”, then select “Assign team”. Choose the role “Recruitment lead” and the colleague who will cover for you. " +
+			"If you are also someone’s pastoral contact, assign that role too. When you return, assign the same people to yourself."},
 		{Heading: "Selecting people", Body: "Tick a box, or press Space on a row. Hold Shift to tick several rows at once. " +
 			"To select everyone on a flight, search for the flight number and tick “Select all”. " +
 			"Select a name, or press Enter, to open that person’s page."},

@@ -2,15 +2,57 @@ package arrivals
 
 import (
 	"context"
+	"fmt"
 	"maps"
 	"slices"
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/safetyforms"
+	"settle.example/settle/app/ui/standing"
+	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/travel"
 )
+
+// briefNotesCell is the Notes column on the screen. Late steps and wishes for help would be on most rows, so they are only
+// shown if nothing else is missing, or the reader has come to follow them up.
+func (s *screen) briefNotesCell(p *roster.Person) xwidget.Cell {
+	isHelp := func(l marketplace.Lack) bool { return l.Want == marketplace.WantHelp }
+	isCommon := func(l marketplace.Lack) bool { return isHelp(l) || l.Want == marketplace.WantSteps }
+	lacks := slices.DeleteFunc(slices.Clone(p.Lacks), isCommon)
+	if len(lacks) > 0 && s.leads() && periodOf(s.route) != standing.InNeed {
+		return s.notesCell(p, lacks, "")
+	}
+	lacks = slices.DeleteFunc(slices.Clone(p.Lacks), isHelp)
+	if wishes := len(p.Lacks) - len(lacks); wishes > 1 {
+		return s.notesCell(p, append(lacks, marketplace.Lack{Label: fmt.Sprintf("waiting for %d types of help", wishes)}), "")
+	}
+	return s.notesCell(p, p.Lacks, "")
+}
+
+// notesCell says that someone is ready to travel, and lists those of their lacks that have no column.
+func (s *screen) notesCell(p *roster.Person, lacks []marketplace.Lack, advice string) xwidget.Cell {
+	var labels []string
+	for _, m := range slices.Backward(s.checks[p.Arrival].Missing) {
+		if m.Detail != "" {
+			labels = append(labels, "Missing from pack: "+m.Detail)
+		}
+	}
+	for _, l := range lacks {
+		misfit := l.Gap != nil && l.Gap.Kind == marketplace.GapMisfit // it may be about help that has no column
+		if _, inColumn := p.Ready[l.Want]; !inColumn && (l.Want != marketplace.WantTidying || p.Ready == nil || misfit || l.Reported) {
+			labels = append(labels, l.Title())
+		}
+	}
+	labels = append(labels, s.openNotes[p.Arrival], advice) // after the warnings, which a long note would hide
+	notes := dotted(slices.DeleteFunc(labels, func(label string) bool { return label == "" }))
+	if s.checks[p.Arrival].IsReady() {
+		return xwidget.Cell{Text: travel.Ready, Bold: true, Secondary: notes}
+	}
+	return xwidget.Cell{Text: notes}
+}
 
 // loadNotes fills in the Notes column afterwards, so that the grid does not wait for it.
 func (s *screen) loadNotes() {

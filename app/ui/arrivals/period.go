@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
@@ -13,50 +14,75 @@ import (
 )
 
 // A period says who is listed. It is one of these, a [roster.Group], a number of days, the first of a month or some past
-// months.
-const everyone, everyoneExpected = "everyone", "expected"
+// months, such as 2026-07..2026-09. The menu only offers the views and single months, but released routes ask for the rest.
+const expectedAndStaying, everyone, everyoneExpected = "", "everyone", "expected"
 
-const (
-	// A number of days also lists anyone else who needs help now, and its label says so.
-	andProblems = ", plus problems"
+const recentDays = 7 // how long someone is still in everyoneExpected after landing
 
-	longestPeriod = 366 // the days in "Next 12 months"
-	recentDays    = 7   // how long someone is still listed as expected after landing
-)
-
-// groups are the periods that Home's counts open.
-var groups = []xwidget.Option{
-	{Value: string(roster.NoBed), Label: "No bed now or within 5 weeks"},
-	{Value: string(roster.Staying), Label: "Staying now"},
-	{Value: string(roster.ThisWeek), Label: "Arriving within 7 days"},
-	{Value: string(roster.Arriving), Label: "Arriving within 5 weeks"},
+var views = []xwidget.Option{
+	{Value: expectedAndStaying, Label: "Expected and staying"},
+	{Value: standing.InNeed, Label: "Needs something"},
+	{Value: everyone, Label: "Everyone"},
 }
 
-func isGroup(period string) bool {
-	return slices.ContainsFunc(groups, func(o xwidget.Option) bool { return o.Value == period })
+// groups are the periods that Home's counts open, with their labels.
+var groups = map[roster.Group]string{
+	roster.NoBed:    "No bed now or within 5 weeks",
+	roster.Staying:  "Staying now",
+	roster.ThisWeek: "Arriving within 7 days",
+	roster.Arriving: "Arriving within 5 weeks",
 }
+
+func isGroup(period string) bool { return groups[roster.Group(period)] != "" }
 
 func (s *screen) newPeriod() *xwidget.Select {
-	quarters, months := pastPeriods(marketplace.DateOf(s.desk.Now()))
-	options := slices.Concat([]xwidget.Option{
-		{Value: "7", Label: "Next 7 days" + andProblems},
-		{Label: "Next 5 weeks" + andProblems},
-		{Value: "56", Label: "Next 8 weeks" + andProblems},
-		{Value: strconv.Itoa(longestPeriod), Label: "Next 12 months" + andProblems},
-		{Value: standing.InNeed, Label: "Needs something"},
-	}, groups, []xwidget.Option{
-		{Value: everyoneExpected, Label: "Everyone expected"},
-		{Value: everyone, Label: "Everyone, past and future"},
-	}, quarters[:2], s.months(), months, quarters[2:])
-	period := xwidget.Named("Who is listed", xwidget.NewSelect("Other dates", options, func(o xwidget.Option) {
+	return xwidget.Named("Who is listed", xwidget.NewSelect("", nil, func(o xwidget.Option) {
 		to := withPeriod(s.route, o.Value)
 		if to.Get("sort") == "" {
 			to = to.SetFlag("down", o.Value == everyone)
 		}
 		s.chooseOthers(to)
 	}))
-	period.SetValue(periodOf(s.route))
-	return period
+}
+
+// showPeriods offers the views, then the months that have someone in them. Any other period is only there while it is open.
+func (s *screen) showPeriods() {
+	if s.period == nil {
+		return
+	}
+	chosen, f := periodOf(s.route), s.filter()
+	options := slices.Clone(views)
+	for _, first := range s.list.Months {
+		month := xwidget.Option{Value: first.String(), Label: monthLabel(first)}
+		if f.Dates == roster.Month(first) {
+			month.Value = chosen
+		} else if roster.Month(first).To <= marketplace.DateOf(s.desk.Now()) {
+			month.Value = first.Time().Format("2006-01..2006-01")
+		}
+		options = append(options, month)
+	}
+	if !slices.ContainsFunc(options, func(o xwidget.Option) bool { return o.Value == chosen }) {
+		options = slices.Insert(options, len(views), xwidget.Option{Value: chosen, Label: periodLabel(f)})
+	}
+	if !slices.Equal(options, s.period.Options) {
+		s.period.Options = options
+		s.period.SetValue(chosen)
+	}
+}
+
+// periodLabel describes a period that is not one of the views.
+func periodLabel(f roster.Filter) string {
+	switch {
+	case f.Group == roster.Due:
+		return "Next " + xwidget.CountOf(f.Days, "day", "days") + ", plus problems"
+	case f.Group != roster.Landing:
+		return groups[f.Group]
+	case f.Dates.To.IsZero():
+		return "Everyone expected"
+	case f.Dates == roster.Month(f.Dates.From):
+		return monthLabel(f.Dates.From)
+	}
+	return monthLabel(f.Dates.From) + " to " + monthLabel(f.Dates.To-1)
 }
 
 // periodOf reads a route. Unless it has show=gaps, any choice but days starts from everyone who is expected.
@@ -76,13 +102,14 @@ func periodOf(r ui.Route) string {
 	return cmp.Or(r.Get("month"), everyoneExpected)
 }
 
-// withPeriod keeps a route's other choices.
+// withPeriod keeps a route's other choices. A period that means nothing gives the default.
 func withPeriod(r ui.Route, period string) ui.Route {
 	for _, key := range []string{"who", "days", "month", "landed", "within7", "past"} {
 		r = r.Set(key, "")
 	}
 	_, isPast := parseMonths(period)
 	_, notMonth := marketplace.ParseDate(period)
+	days, _ := strconv.Atoi(period)
 	switch {
 	case isGroup(period):
 		return r.Set("show", "all").Set("who", period)
@@ -91,18 +118,20 @@ func withPeriod(r ui.Route, period string) ui.Route {
 	case period == everyone, period == everyoneExpected:
 		return r.Set("show", "all").SetFlag("past", period == everyone)
 	case notMonth == nil:
-		return r.Set("show", "gaps").Set("month", period)
+		r = r.Set("month", period)
+	case days > 0, period == standing.InNeed:
+		r = r.Set("days", period)
 	}
-	return r.Set("show", "gaps").Set("days", period)
+	return r.Set("show", "gaps")
 }
 
 func periodFilter(period string, day marketplace.Date) roster.Filter {
 	if months, isPast := parseMonths(period); isPast {
 		return roster.Filter{Group: roster.Landing, Dates: months}
 	}
-	if month, err := marketplace.ParseDate(period); err == nil {
-		from, to := monthOf(month)
-		return roster.Filter{Group: roster.Landing, Dates: marketplace.Range{From: from, To: to}, Days: max(1, int(to-day))}
+	if first, err := marketplace.ParseDate(period); err == nil {
+		month := roster.Month(first)
+		return roster.Filter{Group: roster.Landing, Dates: month, Days: max(1, int(month.To-day))}
 	}
 	switch {
 	case isGroup(period), period == standing.InNeed:
@@ -112,21 +141,19 @@ func periodFilter(period string, day marketplace.Date) roster.Filter {
 	case period == everyoneExpected:
 		return roster.Filter{Group: roster.Landing, Dates: marketplace.Range{From: day - recentDays}}
 	}
-	days, _ := strconv.Atoi(period) // anything else is the usual period
-	return roster.Filter{Days: max(0, min(days, marketplace.JourneyLasts))}
+	days, _ := strconv.Atoi(period) // zero for the default
+	return roster.Filter{Days: min(days, marketplace.JourneyLasts)}
 }
 
-func (s *screen) months() (options []xwidget.Option) {
-	first, _ := monthOf(marketplace.DateOf(s.desk.Now()))
-	for range 14 {
-		options = append(options, xwidget.Option{Value: first.String(), Label: first.Time().Format("January 2006")})
-		_, first = monthOf(first)
+func parseMonths(period string) (days marketplace.Range, ok bool) {
+	first, last, _ := strings.Cut(period, "..")
+	from, fromErr := marketplace.ParseDate(first + "-01")
+	lastMonth, lastErr := marketplace.ParseDate(last + "-01")
+	if fromErr != nil || lastErr != nil {
+		return days, false
 	}
-	return options
+	days = marketplace.Range{From: from, To: roster.Month(lastMonth).To}
+	return days, days.From < days.To
 }
 
-// monthOf returns the first of the month of a date and the first of the next.
-func monthOf(d marketplace.Date) (from, to marketplace.Date) {
-	y, m, _ := d.Time().Date()
-	return marketplace.NewDate(y, m, 1), marketplace.NewDate(y, m+1, 1)
-}
+func monthLabel(d marketplace.Date) string { return d.Time().Format("January 2006") }

@@ -102,10 +102,7 @@ func (s *screen) savedCells(p *roster.Person, starter marketplace.Starter) map[s
 	for _, n := range needs {
 		cells[n.title] = report.Text(savelist.Words(s.travel.cell(p.Arrival, p.Lands, n.want, p.Ready[n.want])))
 	}
-	cells["Notes"] = report.Text(dotted(s.notes(p)))
-	if s.checks[p.Arrival].IsReady() {
-		cells["Notes"] = report.Text(savelist.Words(s.notesCell(p)))
-	}
+	cells["Notes"] = report.Text(savelist.Words(s.notesCell(p, p.Lacks, s.travel.known[p.Arrival].Note)))
 	return cells
 }
 

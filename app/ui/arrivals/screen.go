@@ -28,8 +28,9 @@ type GapData interface {
 	Members(ctx context.Context) ([]marketplace.MemberRow, error)
 }
 
-// Open makes the page. The route chooses a period with who, days, month, landed, past, within7 or show=all. Its other
-// choices are org, lead, text, nobed, closed, sort, down and people. With do=steps, it asks about those people's steps.
+// Open makes the page. It lists who is expected and staying, unless the route has who, days, month, landed, past, within7
+// or show=all. Its other choices are org, lead, text, nobed, closed, sort, down and people. With do=steps, it asks about
+// those people's steps.
 func Open(desk ui.Desk, data GapData, r ui.Route) ui.Screen { return newScreen(desk, data, r) }
 
 // New is [Open], starting with everyone who is expected.
@@ -162,7 +163,7 @@ func (s *screen) At(i int) (*roster.Person, bool) {
 func (s *screen) load() {
 	f := s.filter()
 	f.First, f.InView, f.Selected = rowsAhead, s.inView, slices.Collect(maps.Keys(s.ticked))
-	f.OrManager = !s.justTyped
+	f.OrManager, f.Months = !s.justTyped, s.leads()
 	s.grid.Sort, s.grid.SortDescending = f.Sort, f.Descending
 	s.loading = true
 	read := func(ctx context.Context) (roster.List, error) { return s.source.Roster(ctx, f) }
@@ -192,6 +193,7 @@ func (s *screen) show() {
 	}
 	s.shown = s.checked()
 	s.grid.Reload()
+	s.showPeriods()
 	s.showBar()
 	now := outline{s.headline(), len(s.shown), s.list.Matches, s.list.OtherDates}
 	if now == s.drawn && s.body.Objects[0] == s.card && len(s.ticked) == 0 {

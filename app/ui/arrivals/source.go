@@ -37,7 +37,7 @@ func (s plainSource) Roster(ctx context.Context, f roster.Filter) (list roster.L
 	case hasGaps && (f.Group == roster.Due || f.Group == roster.InNeed) && f.Text == "" && f.Lead.IsZero():
 		list.People, err = dueIn(ctx, gaps, f)
 	case isGroup(string(f.Group)) && f.Group != roster.ThisWeek:
-		err = marketplace.Errorf(marketplace.Invalid, "This list is not available. Select a period instead.")
+		err = marketplace.Errorf(marketplace.Invalid, "This list is not available. Select another list instead.")
 	default:
 		list.People, err = s.arrivals(ctx, f)
 	}

@@ -78,36 +78,41 @@ func TestEveryRouteListsItsPeople(t *testing.T) {
 	w := newScheme(t)
 	tom := w.lead.Person.String()
 	for choices, want := range map[string]string{
-		"":                           "Ada Bea",
-		"days=7":                     "Ada",
-		"days=now":                   "Ada Bea",
-		"days=nonsense":              "Ada Bea",
-		"show=gaps&days=366":         "Ada Bea Cai",
-		"show=gaps&month=2027-03-01": "Cai",
-		"show=gaps&org=RTP":          "Bea",
-		"show=gaps&org=mine":         "Ada",
-		"show=gaps&lead=" + tom:      "Bea",
-		"show=gaps&text=ai131":       "Bea",
-		"show=gaps&nobed=yes":        "Bea",
-		"show=gaps&closed=yes":       "Ada Bea Eve",
-		"show=all":                   "Ada Bea Cai",
-		"show=all&past=yes&down=yes": "Cai Bea Ada Dev",
-		"org=RA2":                    "Ada Cai",
-		"lead=" + tom:                "Bea",
-		"text=dev&search=yes":        "Dev",
-		"text=marsh":                 "Bea",
-		"month=2026-12-01":           "Bea",
-		"landed=2026-07..2026-09":    "Dev",
-		"within7=yes":                "Ada",
-		"nobed=yes":                  "Bea Cai",
-		"closed=yes":                 "Ada Bea Eve Cai",
-		"past=yes&sort=name":         "Ada Bea Cai Dev",
-		"sort=bed":                   "Bea Cai Ada",
-		"sort=at&down=yes":           "Cai Bea Ada",
-		"sort=group":                 "Ada Bea Cai",
-		"who=nobed":                  "Bea",
-		"who=arriving":               "Ada Bea",
-		"who=staying":                "",
+		"":                             "Ada Bea Cai",
+		"show=gaps":                    "Ada Bea Cai",
+		"days=35":                      "Ada Bea",
+		"days=56":                      "Ada Bea",
+		"days=-3":                      "Ada Bea Cai",
+		"days=7":                       "Ada",
+		"days=now":                     "Ada Bea",
+		"days=nonsense":                "Ada Bea Cai",
+		"show=gaps&days=366":           "Ada Bea Cai",
+		"show=gaps&month=2027-03-01":   "Cai",
+		"show=gaps&org=RTP":            "Bea",
+		"show=gaps&org=mine":           "Ada Cai",
+		"show=gaps&lead=" + tom:        "Bea",
+		"show=gaps&text=ai131":         "Bea",
+		"show=gaps&nobed=yes":          "Bea Cai",
+		"show=gaps&closed=yes":         "Ada Bea Eve Cai",
+		"show=gaps&days=35&closed=yes": "Ada Bea Eve",
+		"show=all":                     "Ada Bea Cai",
+		"show=all&past=yes&down=yes":   "Cai Bea Ada Dev",
+		"org=RA2":                      "Ada Cai",
+		"lead=" + tom:                  "Bea",
+		"text=dev&search=yes":          "Dev",
+		"text=marsh":                   "Bea",
+		"month=2026-12-01":             "Bea",
+		"landed=2026-07..2026-09":      "Dev",
+		"within7=yes":                  "Ada",
+		"nobed=yes":                    "Bea Cai",
+		"closed=yes":                   "Ada Bea Eve Cai",
+		"past=yes&sort=name":           "Ada Bea Cai Dev",
+		"sort=bed":                     "Bea Cai Ada",
+		"sort=at&down=yes":             "Cai Bea Ada",
+		"sort=group":                   "Ada Bea Cai",
+		"who=nobed":                    "Bea",
+		"who=arriving":                 "Ada Bea",
+		"who=staying":                  "",
 	} {
 		expect.Equal(t, listed(w.open(w.office, choices)), want, choices)
 	}
@@ -119,19 +124,20 @@ func TestEveryRouteListsItsPeople(t *testing.T) {
 func TestThePageSaysWhoItCovers(t *testing.T) {
 	w := newScheme(t)
 	for choices, want := range map[string]string{
-		"":                        "2 people at all trusts. 1 needs a bed.",
+		"":                        "3 people at all trusts. 1 needs a bed within 5 weeks, 1 later.",
 		"show=all":                "1 needs a bed within 5 weeks, 1 later.",
 		"org=RTP":                 "1 person at Surrey and Sussex",
 		"landed=2026-10..2026-12": "not including 1 closed record",
 		"show=gaps&text=example":  "Show 4 results for all arrival dates",
-		"show=gaps&text=cai":      "Results for all arrival dates",
+		"show=gaps&text=dev":      "Results for all arrival dates",
 		"text=dev":                "None recorded",
 		"month=2027-06-01":        "3 people are expected. The next arrival is on 24 November 2026.",
 		"org=RTK":                 "No arrivals yet",
 	} {
 		uitest.Wants(t, w.open(w.office, choices).Page(), want)
 	}
-	w.Now = w.Now.AddDate(1, 0, 0)
+	w.Now = w.Now.AddDate(2, 0, 0)
+	uitest.Wants(t, w.open(w.office, "").Page(), "Nobody is expected or staying", "Show past and closed arrivals")
 	uitest.Wants(t, w.open(w.office, "show=all").Page(), "5 past or closed arrivals are not shown")
 }
 
@@ -148,7 +154,7 @@ func TestNobodyOutOfSightIsSelected(t *testing.T) {
 	w := newScheme(t)
 	desk := w.open(w.office, "")
 	selectAll(desk)
-	uitest.Wants(t, desk.Page(), "Find drivers (2)")
+	uitest.Wants(t, desk.Page(), "Find drivers (3)")
 	uitest.All[*xwidget.TextField](desk.Page())[0].OnChanged("marsh")
 	uitest.Wants(t, desk.Page(), "Find drivers (1)")
 	uitest.Press(t, desk, "More")

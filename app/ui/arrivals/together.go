@@ -8,11 +8,10 @@ import (
 	"strconv"
 	"strings"
 
-	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/internal/pickupform"
+	"settle.example/settle/app/internal/teamchoice"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
-	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/resident"
 	"settle.example/settle/internal/feature/roster"
@@ -87,20 +86,10 @@ func (s *screen) setFirstDay(people []*roster.Person) {
 	}.Show(s.desk)
 }
 
-func (s *screen) nameTeam(people []*roster.Person) {
-	read := func(context.Context) ([]marketplace.MemberRow, error) { return nil, nil }
-	if data, ok := s.data.(GapData); ok {
-		read = data.Members
-	}
-	deskwork.Load(s.desk, &s.members, read, func(members []marketplace.MemberRow) {
-		teamForm(people, members).Show(s.desk)
-	})
-}
-
 var teamRoles = []marketplace.TeamRole{marketplace.TeamPastoral, marketplace.TeamLead, marketplace.TeamManager, marketplace.TeamSupervisor}
 
-// teamForm names one person in one role for several arrivals. Only a lead has to be a member.
-func teamForm(people []*roster.Person, members []marketplace.MemberRow) ui.ActForm {
+// nameTeam names one person in one role for several arrivals. Only a lead has to be a member.
+func (s *screen) nameTeam(people []*roster.Person) {
 	outsider, contact := xwidget.NewTextField(""), xwidget.NewTextField("")
 	member := xwidget.NewSelect("Select a colleague", nil, func(xwidget.Option) { outsider.SetText("") })
 	outsider.OnChanged = func(name string) {
@@ -114,13 +103,10 @@ func teamForm(people []*roster.Person, members []marketplace.MemberRow) ui.ActFo
 	}
 	role := xwidget.NewSelect("", roles, nil)
 	role.Selected = 0
-	role.OnChanged = func(xwidget.Option) {
-		member.SetOptions(standing.Candidates(members, teamRoles[role.Selected], people[0].Org))
-	}
-	role.OnChanged(roles[0])
-	memberField := xwidget.NewField("Colleague who uses Settle", "", member)
+	memberField := xwidget.NewField("Colleague who uses Settle", "This lists who can take this role for everyone you selected.", member)
+	role.OnChanged = func(xwidget.Option) { s.offerColleagues(member, teamRoles[role.Selected], people) }
 	outsiderField := xwidget.NewField("Or enter the name of someone who does not use Settle", "", outsider)
-	return ui.ActForm{
+	ui.ActForm{
 		Title: "Assign a team member to " + countPeople(len(people)), Verb: "Save", Toast: "Your changes have been saved for " +
 			countPeople(len(people)) + ".",
 		Body: "You are assigning a team member to " + namesOf(people) + ". The person you choose will replace anyone who " +
@@ -143,5 +129,23 @@ func teamForm(people []*roster.Person, members []marketplace.MemberRow) ui.ActFo
 				return c
 			})
 		},
+	}.Show(s.desk)
+	role.OnChanged(roles[0])
+}
+
+func (s *screen) offerColleagues(member *xwidget.Select, role marketplace.TeamRole, people []*roster.Person) {
+	data, ok := s.data.(teamchoice.Data)
+	if !ok {
+		return
 	}
+	org, arrivals := people[0].Org, roster.IDs(people)
+	read := func(ctx context.Context) ([]xwidget.Option, error) {
+		return teamchoice.Read(ctx, data, role, org, arrivals...)
+	}
+	ui.Load(s.desk.Work(), &s.members, read, func(options []xwidget.Option, err error) {
+		member.SetOptions(options)
+		if err != nil {
+			s.desk.Fail(err)
+		}
+	})
 }

@@ -188,27 +188,3 @@ func (s *screen) countReady() (n int) {
 	}
 	return n
 }
-
-// notesCell says that someone is ready to travel, or lists what is missing but has no column.
-func (s *screen) notesCell(p *roster.Person) xwidget.Cell {
-	if check := s.checks[p.Arrival]; check.IsReady() {
-		return xwidget.Cell{Text: travel.Ready, Bold: true, Secondary: dotted(s.notes(p))}
-	}
-	return xwidget.Cell{Text: dotted(s.notes(p))}
-}
-
-func (s *screen) notes(p *roster.Person) []string {
-	labels := otherLacks(p)
-	if note := s.openNotes[p.Arrival]; note != "" { // after the warnings, which a long one would hide
-		labels = append(labels, note)
-	}
-	if note := s.travel.known[p.Arrival].Note; note != "" {
-		labels = append(labels, note)
-	}
-	for _, m := range s.checks[p.Arrival].Missing {
-		if m.Detail != "" {
-			labels = slices.Insert(labels, 0, "Missing from pack: "+m.Detail)
-		}
-	}
-	return labels
-}

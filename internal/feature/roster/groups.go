@@ -11,6 +11,12 @@ func Soon(day marketplace.Date) marketplace.Range {
 	return marketplace.Range{From: day, To: day + marketplace.PlannedAhead + 1}
 }
 
+// Month returns the days of a date's month.
+func Month(day marketplace.Date) marketplace.Range {
+	year, month, _ := day.Time().Date()
+	return marketplace.Range{From: marketplace.NewDate(year, month, 1), To: marketplace.NewDate(year, month+1, 1)}
+}
+
 // isUnhoused reports whether a gap is nights without a bed that still matter. Why there is no bed makes no difference.
 func isUnhoused(g marketplace.Gap, now marketplace.Instant) bool {
 	return g.Kind == marketplace.GapBed && g.Holds.Has(now) && now < g.Shows.Until

@@ -19,7 +19,7 @@ type Group string
 
 // The groups.
 const (
-	Due      Group = ""         // those who land within Filter.Days, and anyone else who lacks something
+	Due      Group = ""         // anyone who lacks something, and the others whom Filter.Days chooses
 	InNeed   Group = "now"      // only those who lack something
 	Landing  Group = "landing"  // those who land on Filter.Dates
 	ThisWeek Group = "week"     // see [marketplace.ArrivalFilter.Within7]
@@ -34,7 +34,7 @@ const Supported = "mine"
 // Filter chooses people, and how much is read about them.
 type Filter struct {
 	Group Group
-	Days  int               // zero is [marketplace.PlannedAhead]
+	Days  int               // until the last landing. Zero is everyone who is expected, is staying or has a journey under way
 	Dates marketplace.Range // a zero date leaves that end open
 
 	Org        string // empty for every trust
@@ -43,6 +43,7 @@ type Filter struct {
 	OrManager  bool // Text also finds people by their manager, which is slow
 	WithoutBed bool
 	Closed     bool // also closed records
+	Months     bool // fill in List.Months
 
 	Sort       string // see [Sort]
 	Descending bool
@@ -58,6 +59,8 @@ type List struct {
 	Matches    int  // of the search, in any group
 	OtherDates bool // nobody in the group matches the search, so People is everyone who does
 	Closed     int  // how many closed records were left out
+
+	Months []marketplace.Date // the first day of each in which anyone at Filter.Org lands, by [NextFirst]
 }
 
 // Person is one row. Until it is Complete, only Arrival, Lands and BedFrom can be relied on. Act is only set for someone

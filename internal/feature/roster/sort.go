@@ -42,6 +42,14 @@ func Sort(people []*Person, order string, descending bool) {
 	})
 }
 
+// NextFirst compares days so that today and those to come are first, and then the most recent.
+func NextFirst(a, b, today marketplace.Date) int {
+	if min(a, b) >= today {
+		return cmp.Compare(a, b)
+	}
+	return cmp.Compare(b, a)
+}
+
 // BedsFirst moves up the people who need a bed within a week. Otherwise every older loose end would come before them.
 func BedsFirst(people []*Person, day marketplace.Date) {
 	rank := func(p *Person) int {

@@ -145,13 +145,13 @@ func (q *rosterQuery) due(ctx context.Context) ([]*roster.Person, error) {
 	return append(people, others...), err
 }
 
-// alsoIn chooses who is listed with the overview. With no limit of days, that is everyone whom a lead looks after now: a
-// journey is under way for as long as a step or call can fall due, wherever the guest lives.
+// alsoIn chooses who is listed with the overview. With no limit of days, that is everyone whom a lead looks after now.
 func (q *rosterQuery) alsoIn(period marketplace.Range, underWay []taskrows.Journey) (w where) {
 	landing := landingOn(period)
 	landing.and("(? OR NOT a.closed)", q.filter.Closed)
 	parts := []where{landing, among(q.bedlessBefore(period.To))}
 	if q.filter.Days == 0 {
+		underWay = slices.DeleteFunc(underWay, func(j taskrows.Journey) bool { return !roster.IsLookedAfter(j.Journey) })
 		var followed where
 		followed.and("a.arrival IN (SELECT value FROM json_each(?))", list(rowsOfJourneys(underWay)))
 		parts = append(parts, followed, q.staying())

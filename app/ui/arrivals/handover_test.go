@@ -78,28 +78,30 @@ func TestHandingOverMissesNobody(t *testing.T) {
 	w.Do(helen, m.Arrange{Arrival: hotel, Gap: m.GapBed, Nights: m.Range{From: day - 20, To: day + 90}})
 	ownHome := w.add(helen, "OwnHome", -150) // the 6-month call is still to come
 	w.Do(helen, m.PlanNextHome{Arrival: ownHome, Home: m.NextHome{State: m.HomeFound, From: day - 150}})
-	for _, guest := range []m.ID{staying, resigned, hotel, ownHome} {
+	settled, planned := w.add(helen, "Settled", -300), w.add(helen, "Planned", -300)
+	for _, guest := range []m.ID{staying, resigned, hotel, ownHome, settled, planned} {
 		w.catchUp(helen, guest)
 	}
+	w.Do(helen, m.TickStep{Arrival: planned, Step: "checkin_182", State: m.StepPlanned, On: day + 5})
 	w.Do(helen, m.CloseArrival{Arrival: resigned, Reason: m.ReasonPlansChanged})
 
 	w.add(helen, "LongAgo", -400)
 	w.Do(helen, m.CloseArrival{Arrival: w.add(helen, "Withdrew", 30), Reason: m.ReasonPlansChanged})
 	w.add(cover, "Coras", 10)
 	needy := listed(w.open(helen, "days=now"))
-	for _, name := range []string{"Staying", "Hotel", "OwnHome"} {
+	for _, name := range []string{"Staying", "Hotel", "OwnHome", "Planned"} {
 		expect.Lacks(t, needy, name)
 	}
 
 	desk := w.open(helen, "")
 	choose(t, uitest.All[*xwidget.Select](desk.Page())[1], "Helen Ward")
-	expect.Equal(t, sortedNames(desk), "Hotel Later OwnHome Resigned Soon Staying")
+	expect.Equal(t, sortedNames(desk), "Hotel Later OwnHome Planned Resigned Soon Staying")
 	choose(t, openTeamForm(t, desk, m.TeamLead), "Cora Bell")
 	desk.Dialogs[0].Verbs[1].Do()
 	w.Do(helen, desk.Done[0])
 
-	expect.Equal(t, sortedNames(w.open(cover, "show=gaps&lead="+cover.Person.String())), "Coras Hotel Later OwnHome Resigned Soon Staying")
-	expect.Equal(t, sortedNames(w.open(cover, "past=yes&closed=yes&lead="+helen.Person.String())), "LongAgo Withdrew")
+	expect.Equal(t, sortedNames(w.open(cover, "show=gaps&lead="+cover.Person.String())), "Coras Hotel Later OwnHome Planned Resigned Soon Staying")
+	expect.Equal(t, sortedNames(w.open(cover, "past=yes&closed=yes&lead="+helen.Person.String())), "LongAgo Settled Withdrew")
 }
 
 func TestPeopleWhoNeedNothingComeLast(t *testing.T) {

@@ -9,7 +9,7 @@ import (
 func (s *screen) Help() []ui.HelpSection {
 	forAll := []ui.HelpSection{
 		{Heading: "Who is listed", Body: "“Expected and staying” shows everyone who is still to arrive or is staying in a room. " +
-			"It also shows anyone else who may still have calls or steps, for up to a year after they arrive. " +
+			"It also shows people who live elsewhere and may still have calls or steps, usually for 9 months after they arrive. " +
 			"The people who need help most urgently are at the top. Select a column heading to sort the list."},
 		readyHelp,
 		{Heading: "Late steps", Body: "A step counts as late on this page after 3 days. " +

@@ -103,7 +103,7 @@ func (s *screen) nameTeam(people []*roster.Person) {
 	}
 	role := xwidget.NewSelect("", roles, nil)
 	role.Selected = 0
-	memberField := xwidget.NewField("Colleague who uses Settle", "This lists who can take this role for everyone you selected.", member)
+	memberField := xwidget.NewField("Colleague who uses Settle", "You can only choose someone who can take this role for everyone you selected.", member)
 	role.OnChanged = func(xwidget.Option) { s.offerColleagues(member, teamRoles[role.Selected], people) }
 	outsiderField := xwidget.NewField("Or enter the name of someone who does not use Settle", "", outsider)
 	ui.ActForm{

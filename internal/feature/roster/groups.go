@@ -17,6 +17,16 @@ func Month(day marketplace.Date) marketplace.Range {
 	return marketplace.Range{From: marketplace.NewDate(year, month, 1), To: marketplace.NewDate(year, month+1, 1)}
 }
 
+// settlingDays is 9 months, which covers the 6-month call and the deadline to pass the OSCE. A brief journey does not
+// list steps until they are due.
+const settlingDays = 274
+
+// IsLookedAfter reports whether a call or step may still fall due in a journey under way, wherever the guest lives.
+func IsLookedAfter(j *marketplace.Journey) bool {
+	hasOpenStep := slices.ContainsFunc(j.Steps, func(s marketplace.PlannedStep) bool { return !s.Chased.IsZero() })
+	return hasOpenStep || j.Today <= max(j.Lands.Date()+settlingDays, j.HostedUntil)
+}
+
 // isUnhoused reports whether a gap is nights without a bed that still matter. Why there is no bed makes no difference.
 func isUnhoused(g marketplace.Gap, now marketplace.Instant) bool {
 	return g.Kind == marketplace.GapBed && g.Holds.Has(now) && now < g.Shows.Until

@@ -34,7 +34,7 @@ const Supported = "mine"
 // Filter chooses people, and how much is read about them.
 type Filter struct {
 	Group Group
-	Days  int               // until the last landing. Zero is everyone who is expected, is staying or has a journey under way
+	Days  int               // until the last landing. Zero is everyone who is expected, is staying or [IsLookedAfter]
 	Dates marketplace.Range // a zero date leaves that end open
 
 	Org        string // empty for every trust

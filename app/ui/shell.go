@@ -290,34 +290,11 @@ func (s *Shell) count() {
 	})
 }
 
-// laterQuestions counts a host's requests and changes that are not urgent yet. They may not open Settle again in time.
-func laterQuestions(ctx context.Context, store optional.Agenda) (count int, _ error) {
-	for _, kind := range []marketplace.TaskKind{marketplace.TaskAnswerRequest, marketplace.TaskAnswerChange} {
-		all, err := store.Agenda(ctx, today.Query{Kind: kind, Current: true})
-		if err != nil {
-			return 0, err
-		}
-		if all.TotalTasks == 0 {
-			continue
-		}
-		urgent, err := store.Agenda(ctx, today.Query{Kind: kind, Urgent: true})
-		if err != nil {
-			return 0, err
-		}
-		count += all.TotalTasks - urgent.TotalTasks
-	}
-	return count, nil
-}
-
 // countTasks avoids wording the tasks, if the store can.
 func (s *Shell) countTasks(ctx context.Context) (urgent, all int, _ error) {
 	if store, ok := s.o.Store.(optional.Agenda); ok {
 		agenda, err := store.Agenda(ctx, today.Query{Urgent: true})
-		if err != nil || s.Me().Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
-			return agenda.TotalTasks, agenda.Separate, err
-		}
-		questions, err := laterQuestions(ctx, store)
-		return agenda.TotalTasks + questions, agenda.Separate, err
+		return agenda.TotalTasks, agenda.Separate, err
 	}
 	tasks, err := s.o.Store.Today(ctx)
 	return tasks.TotalTasks, tasks.TotalTasks, err

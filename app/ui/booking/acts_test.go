@@ -271,7 +271,7 @@ func TestWhoActsForBothSidesSeesTheThingToDoFirst(t *testing.T) {
 	if len(labels) < len(want) || !slices.Equal(labels[:len(want)], want) {
 		t.Fatalf("the buttons are %q, want %q first", labels, want)
 	}
-	uitest.Wants(t, page, "Confirm by Tuesday, 08:30")
+	uitest.Wants(t, page, "Confirm by Tuesday 24 November, 08:30")
 }
 
 func TestAHostReadsTheNoteAndNoAdviceForLeads(t *testing.T) {

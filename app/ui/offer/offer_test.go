@@ -100,7 +100,7 @@ func TestTheOfferSaysWhatItIsAndWhomItLooksAfter(t *testing.T) {
 	desk := uitest.New(t)
 	uitest.Shot(t, desk, "offer", offer.New(desk, lift(), ui.ToID(ui.PageOffer, id(11))))
 	uitest.Wants(t, desk.Page(), "A lift from Heathrow", "Tomasz Nowak, Royal Surrey NHS Foundation Trust · 2 passenger seats", "Weekends", "31 March 2027",
-		"English, Polish", "Room for two large suitcases.", "29 November 2026, 06:30 · answer due by Tuesday, 09:30", "Too busy at the moment",
+		"English, Polish", "Room for two large suitcases.", "29 November 2026, 06:30 · answer due by Tuesday 24 November, 09:30", "Too busy at the moment",
 	)
 	uitest.Press(t, desk, "Answer request")
 	uitest.Press(t, desk, "View details")

@@ -27,9 +27,11 @@ func TestDeadlinesAreToldAsPeopleDo(t *testing.T) {
 		{"this evening", at(21, 18), "today, 18:00", "9 hours left"},
 		{"in an hour", at(21, 10), "today, 10:00", "1 hour left"},
 		{"tomorrow", at(22, 18), "tomorrow, 18:00", "1 day left"},
-		{"within the week", at(24, 18), "Tuesday, 18:00", "3 days left"},
-		{"a week on", at(28, 18), "28 November 2026, 18:00", "7 days left"},
-		{"long ago", at(2, 18), "2 November 2026, 18:00", ""},
+		{"within the week", at(24, 18), "Tuesday 24 November, 18:00", "3 days left"},
+		{"a week on", at(28, 18), "Saturday 28 November, 18:00", "7 days left"},
+		{"at the end of a day", at(25, 0) - 1, "Tuesday 24 November", "3 days left"},
+		{"far off", at(100, 9), "8 February 2027, 09:00", "79 days left"},
+		{"long ago", at(2, 18), "Monday 2 November, 18:00", ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			if got := standing.By(now, c.at); got != c.by {

@@ -8,20 +8,19 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// By returns a deadline in everyday form: "today, 18:00", "tomorrow, 18:00", "Wednesday, 18:00" within the next six
-// days, and "7 December 2026, 18:00" beyond.
+// By returns a deadline in everyday form: "today, 18:00", "tomorrow, 18:00" or "Wednesday 6 January, 18:00". One at the
+// end of its day has no time.
 func By(now time.Time, at marketplace.Instant) string {
-	local := at.Time().In(marketplace.London)
-	clock := ", " + local.Format("15:04")
-	switch days := at.Date() - marketplace.DateOf(now); {
-	case days == 0:
-		return "today" + clock
-	case days == 1:
-		return "tomorrow" + clock
-	case days > 1 && days < 7:
-		return local.Format("Monday") + clock
+	day := at.Date().Long()
+	if today := marketplace.DateOf(now); at.Date() == today || at.Date() == today+1 {
+		day = Day(today, at.Date())
+	} else if isNear(now, at.Date()) {
+		day = at.Date().Time().Format(nearLayout)
 	}
-	return at.Date().Long() + clock
+	if (at + 60).Date() > at.Date() {
+		return day
+	}
+	return day + at.Time().In(marketplace.London).Format(", 15:04")
 }
 
 // Left returns how much time there is until a deadline: "2 days left", "5 hours left", "less than an hour left";

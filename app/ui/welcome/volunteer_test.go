@@ -57,7 +57,7 @@ func TestWhatAPairingShows(t *testing.T) {
 		row          m.PairingRow
 		wants, lacks string
 	}{
-		{m.PairingRow{AnswerBy: at(23, 9), Deadline: at(26, 9)}, "Answer by Monday, 09:30", "Stop helping"},
+		{m.PairingRow{AnswerBy: at(23, 9), Deadline: at(26, 9)}, "Answer by Monday 23 November, 09:30", "Stop helping"},
 		{m.PairingRow{AnswerBy: at(23, 9), Deadline: at(26, 9)}, "others may be asked too. You can still answer until Thursday", "as soon as"},
 		{m.PairingRow{AnswerBy: at(20, 9), Deadline: at(26, 9)}, "Other volunteers may also have been asked", "Answer by"},
 		{m.PairingRow{Consented: true}, "has been accepted but is not confirmed yet", "Decline"},

@@ -89,6 +89,6 @@ func (s *hosting) moneyCard(m money) fyne.CanvasObject {
 	if s.onHome { // My rooms has it in the header
 		link = buttonTo(s.desk, xwidget.Quiet, "Income and tax", taxRoute)
 	}
-	return parts.Card(parts.Head("Your money this tax year", "", link), parts.Sum(facts...),
+	return parts.Card(parts.Head("Income this tax year", "", link), parts.Sum(facts...),
 		ownpage.Text(xwidget.Caption, earlier))
 }

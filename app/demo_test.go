@@ -86,7 +86,7 @@ func TestEachRoleOfTheDemoOpensOnItsOwnHome(t *testing.T) {
 	}{
 		{marketplace.RoleHost, "Decline"},
 		{marketplace.RoleVolunteer, "Decline"},
-		{marketplace.RoleLead, "Find beds"},
+		{marketplace.RoleLead, "Ancy Cherian arrives on"},
 		{marketplace.RoleCoordinator, "Take incident"},
 		{marketplace.RoleGuardian, "Check Speak up for concerns"},
 	} {

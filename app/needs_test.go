@@ -51,8 +51,8 @@ func TestTheDemoSaysTheSameOfEachPersonEverywhere(t *testing.T) {
 		}), true)
 	})
 	t.Run("Home and Gaps count the same beds", func(t *testing.T) {
-		uitest.Wants(t, desk.open(ui.To(ui.PageHome)), "Miriam Lungu needs to move",
-			"2 people need a bed in the next 3 weeks and 1 person is waiting for a host")
+		uitest.Wants(t, desk.open(ui.To(ui.PageHome)), "Miriam Lungu needs to move", "Rosalie Tan arrives on Saturday 28 November and has no bed",
+			"Nadia Rahman arrives on Saturday 12 December and has no bed", "Elena Petrova arrives on Saturday 12 December and has no bed")
 		uitest.Wants(t, desk.open(ui.To(ui.PageArrivals).Set("show", "gaps").Set("org", roster.Supported)), "3 need a bed.")
 	})
 }

@@ -115,7 +115,7 @@ var callings = map[string]func(*calling){
 	"a turn that began on a Saturday ends before midnight": func(p *calling) {
 		p.wait(5*24, p.lead)
 		p.meet()
-		p.reads(p.host, "9 February 2027, 23:59")
+		p.reads(p.host, "by 9 February 2027.")
 	},
 	"a taxi or a hotel outdates the pack": func(p *calling) {
 		for gap, want := range map[m.GapKind]string{m.GapPickup: "the pickup has changed", m.GapBed: "the nights arranged outside Settle have changed"} {

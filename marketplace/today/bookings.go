@@ -142,9 +142,9 @@ func (r *reader) requestText(b booking, row marketplace.BookingRow) text {
 	// The deadline of a call's request is far off, so the host is told when their turn ends.
 	by := "Other hosts may also have been asked. You can still accept if the guest has not found a bed."
 	if row.TurnEnds.IsZero() {
-		by = fmt.Sprintf("Accept or decline by %s, or the request will expire.", b.Deadline)
+		by = fmt.Sprintf("Accept or decline by %s, or the request will expire.", deadlineWords(b.Deadline))
 	} else if row.TurnEnds > r.now {
-		by = fmt.Sprintf("Accept or decline by %s. After that, another host may also be asked.", row.TurnEnds)
+		by = fmt.Sprintf("Accept or decline by %s. After that, another host may also be asked.", deadlineWords(row.TurnEnds))
 	}
 	return text{
 		title:  fmt.Sprintf("%s would like to stay in %s from %s", row.Guest, room, row.Dates),
@@ -179,7 +179,7 @@ func (r *reader) leadsNote(row marketplace.BookingRow) string {
 }
 
 func (r *reader) confirmText(b booking, row marketplace.BookingRow) text {
-	detail := fmt.Sprintf("Confirm the booking by %s to keep %s.", b.Deadline, row.RoomTitle)
+	detail := fmt.Sprintf("Confirm the booking by %s to keep %s.", deadlineWords(b.Deadline), row.RoomTitle)
 	cautions, _ := r.beforeConfirming(b.ID, caution.Read)
 	detail = sentences(detail, cautions)
 	host := cmp.Or(row.HostName, "The host")
@@ -218,7 +218,7 @@ func (r *reader) findChanges(b booking) {
 			return text{
 				title: fmt.Sprintf("Can the booking for %s be changed to %s?", row.Guest, strings.Join(proposed, " at ")),
 				detail: sentences(fmt.Sprintf("%s is currently booked from %s at %s.", row.RoomTitle, row.Dates, row.Week.Week()),
-					r.termsAfter(b.ID, c), fmt.Sprintf("Accept or decline the change by %s.", c.Deadline)),
+					r.termsAfter(b.ID, c), fmt.Sprintf("Accept or decline the change by %s.", deadlineWords(c.Deadline))),
 				also: also, forHost: c.By == marketplace.SideGuest && b.Host != r.me.Person,
 			}
 		})

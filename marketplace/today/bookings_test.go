@@ -184,7 +184,7 @@ func TestAPhoneCallSaysWhoToRing(t *testing.T) {
 		h.reader, h.CallSheet = h.maya, []notice.Notice{{Agreement: a, Call: "They have not answered yet."}}
 	}
 	checkHome(t, start, homeCases{
-		{"no number", asIs, "Please phone Sam. … No phone number recorded"},
+		{"no number", asIs, "Please phone Sam about helping Bea. … No phone number recorded"},
 		{"a stopped volunteer", func(*home) { a.ForCoordinator = true }, "Ask a coordinator to contact Sam"},
 		{"a room that cannot be read", func(*home) { a.Room = someID }, "Please phone the host or volunteer"},
 	})

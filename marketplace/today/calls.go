@@ -188,7 +188,7 @@ func (r *reader) describeRequest(s *marketplace.CallStatus, x marketplace.CallRe
 	case s.TurnEnd(b.RequestedAt) <= b.RequestedAt: // the bed is needed too soon to wait
 		return host + " has not answered yet."
 	}
-	return fmt.Sprintf("%s has until %s to answer.", host, s.TurnEnd(b.RequestedAt))
+	return fmt.Sprintf("%s has until %s to answer.", host, deadlineWords(s.TurnEnd(b.RequestedAt)))
 }
 
 // isUnanswered reports whether a request is still open after its host's turn.

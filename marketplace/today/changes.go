@@ -33,7 +33,7 @@ func (r *reader) awaitedChangeText(b booking, c taskrows.Change, row marketplace
 	return text{
 		title: fmt.Sprintf("%s %s to change the booking for %s", cmp.Or(row.HostName, "The host"), asked, row.Guest),
 		detail: sentences(warning, fmt.Sprintf("The proposal is for %s. %s is currently booked from %s at %s. Record the host’s answer by %s.",
-			proposed, row.RoomTitle, row.Dates, row.Week.Week(), c.Deadline)),
+			proposed, row.RoomTitle, row.Dates, row.Week.Week(), deadlineWords(c.Deadline))),
 		forHost: true,
 	}, true
 }
@@ -47,7 +47,7 @@ func (r *reader) addCorrectedRent(b booking, c taskrows.Change) {
 		return text{
 			title: fmt.Sprintf("Should the rent for %s be %s?", row.Guest, proposed),
 			detail: sentences(fmt.Sprintf("The booking for %s from %s is recorded at %s.", row.RoomTitle, row.WholeStay(), row.Week.Week()),
-				r.termsAfter(b.ID, c), fmt.Sprintf("Accept or decline the change by %s.", c.Deadline)),
+				r.termsAfter(b.ID, c), fmt.Sprintf("Accept or decline the change by %s.", deadlineWords(c.Deadline))),
 		}
 	})
 }

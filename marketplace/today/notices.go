@@ -35,11 +35,45 @@ func (r *reader) findPhoneCalls() {
 	for _, all := range calls {
 		n := all[0]
 		call := task{kind: taskTelephone, about: n.ID, arrival: n.Arrival, due: n.Due, leftToOthers: n.LeftToOthers}
+		call.person = cmp.Or(n.Person, n.Room, n.ID)
+		if r.startsTonight(&n) { // with no arrival, it neither hides the guest's other tasks nor is hidden by them
+			call.urgent, call.arrival = true, marketplace.ID{}
+		}
 		call.apart = len(all) > 1 || n.Stage == notice.Cancelled || n.UsesSettle && n.IsUntold(r.now)
 		if n.NeedsAnswer() && !n.ForCoordinator {
 			call.asks = n.Key.Kind
 		}
 		r.add(call, func() text { return r.phoneText(all) })
+	}
+}
+
+// startsTonight reports whether a call is to a host who gets a guest tonight, or is being asked to take one.
+func (r *reader) startsTonight(n *notice.Notice) bool {
+	isOn := n.Staying || n.Stage == notice.Asked || n.Stage == notice.Accepted || n.Stage == notice.Confirmed
+	return isOn && !n.LeftEarly && !n.Room.IsZero() && marketplace.NightOf(r.now) <= n.Dates.From && n.Dates.From <= r.today
+}
+
+// whyPhone ends the title of a call. It names the guest as the Requests page does.
+func (r *reader) whyPhone(call []notice.Notice) string {
+	n := &call[0]
+	if len(call) > 1 {
+		return "about " + plural.Of(len(call), "guest")
+	}
+	switch guest := r.GuestName(n.ID, n.Arrival); {
+	case n.Key.Kind == marketplace.TaskAnswerPairing:
+		return "to ask if they can " + helpPhrase(n.Help, guest)
+	case n.Key.Kind == marketplace.TaskAnswerRequest:
+		return "to ask if " + guest + " can stay"
+	case r.startsTonight(n):
+		return "about " + guest + "’s stay, which starts tonight"
+	case n.Key.Kind == marketplace.TaskAnswerChange:
+		return "to ask about changing " + guest + "’s stay"
+	case n.Stage == notice.Cancelled, n.Stage == notice.Withdrawn:
+		return "because the plans for " + guest + " have changed"
+	case n.Room.IsZero():
+		return "about helping " + guest
+	default:
+		return "about " + guest + "’s stay"
 	}
 }
 
@@ -80,7 +114,10 @@ func (r *reader) phoneText(all []notice.Notice) text {
 		if src, ok := r.Source.(taskrows.Introducer); ok {
 			src.Introduce(n.Agreement)
 		}
-		news, details = append(news, n.Summary()), append(details, n.ToPassOn())
+		news = append(news, n.Summary())
+		if !r.noScripts {
+			details = append(details, n.ToPassOn())
+		}
 		told = append(told, n.Told(r.now)...)
 	}
 	if len(all) > 1 {
@@ -97,6 +134,7 @@ func (r *reader) phoneText(all []notice.Notice) text {
 	switch {
 	case n.ForCoordinator:
 		t.title = "Ask " + r.overseer() + " to contact " + n.Who()
+		return t // they are stopped, so the title does not link them to a guest
 	case !n.MayAnswer && (n.Phone == "" || n.NeedsAnswer()):
 		leads := marketplace.LeadsToAsk(r.View(), n.Org)
 		t.title = "Ask " + leads + " to phone " + n.Who()
@@ -110,6 +148,7 @@ func (r *reader) phoneText(all []notice.Notice) text {
 	default:
 		t.detail = sentences(t.detail, n.Number()+".")
 	}
+	t.title += " " + r.whyPhone(all)
 	return t
 }
 
@@ -152,7 +191,7 @@ func (r *reader) findExpiredRequests() {
 			what, again, other := describe(e)
 			t := text{
 				title:  fmt.Sprintf("The request for %s has expired", r.GuestName(e.ID, e.Arrival)),
-				detail: fmt.Sprintf("%[1]s did not answer the request %[3]s. The deadline was %[2]s.", cmp.Or(r.PersonName(e.Person), "The host"), e.Deadline, what),
+				detail: fmt.Sprintf("%[1]s did not answer the request %[3]s. The deadline was %[2]s.", cmp.Or(r.PersonName(e.Person), "The host"), deadlineWords(e.Deadline), what),
 			}
 			if again == nil {
 				return t

@@ -38,7 +38,7 @@ func (r *reader) findRequestsBeforeClaim() {
 		r.addWorded(task{kind: taskClaimToAnswer, about: id, due: row.Deadline, urgent: true}, text{
 			title: fmt.Sprintf("A request to stay in your room from %s is waiting for you", row.Dates),
 			detail: fmt.Sprintf("It is for %s. Accept or decline by %s, or the request will expire.",
-				quoted(row.RoomTitle), row.Deadline),
+				quoted(row.RoomTitle), deadlineWords(row.Deadline)),
 		})
 	}
 }

@@ -66,7 +66,7 @@ func (r *reader) addSteps(j *marketplace.Journey, steps []*marketplace.PlannedSt
 		})
 		more := before - len(steps) - 1
 		t := task{
-			kind: marketplace.TaskJourneySteps, about: j.Arrival, arrival: j.Arrival, due: startOf(s.Due+1) - 60,
+			kind: marketplace.TaskJourneySteps, about: j.Arrival, arrival: j.Arrival, person: j.Arrival, due: startOf(s.Due+1) - 60,
 			urgent: r.isLastMinute(j, s), step: s, group: group, further: further,
 		}
 		if group.isCall {

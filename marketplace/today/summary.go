@@ -14,7 +14,7 @@ import (
 type Summary struct {
 	First  []marketplace.Task // the first few tasks for today, each person once
 	Urgent int                // the number of tasks for today, including First
-	Lines  []Line             // one for each kind that has tasks outside First, and for each request to a lead in person
+	Lines  []Line             // for the tasks outside First: one for each kind, or for each task if a brief summary has few
 
 	Arriving, ArrivingShown int  // the people who land today or tonight, and how many of them are in First
 	BelowBeds               int  // how many tasks at the end of First go below the lines of people who have no bed
@@ -33,7 +33,7 @@ type Summary struct {
 	RecoveryFile string             // the path for [StepRecovery]
 }
 
-// Line represents all tasks of one kind.
+// Line represents one task, or all tasks of one kind.
 type Line struct {
 	Kind   marketplace.TaskKind
 	Count  int
@@ -44,6 +44,7 @@ type Line struct {
 	Named  bool              // Title says that some of the tasks are in First
 	NoBed  bool              // it counts someone who has no bed
 
+	Urgent  bool // it has a task for today that is not in First
 	Routine bool // none of its tasks is a warning, so a busy page may fold it
 	Later   bool // all its tasks can wait for a week
 	Unheard bool // it opens the list of [Query.Unheard], whose tasks no other line counts
@@ -222,7 +223,7 @@ func isRoutine(kind marketplace.TaskKind) bool {
 }
 
 func (t *task) isAmong(tasks []task) bool {
-	return slices.ContainsFunc(tasks, func(other task) bool { return other.kind == t.kind && other.found == t.found })
+	return slices.ContainsFunc(tasks, func(other task) bool { return other.kind == t.kind && other.found == t.found && other.about == t.about })
 }
 
 // phonesGuest reports whether a task is a conversation that is due. These cannot be done together, so a few are named.
@@ -245,108 +246,20 @@ func (r *reader) canWait(t *task) bool {
 
 func (r *reader) summarise() Summary {
 	urgent := r.urgentTasks()
-	first := firstOf(urgent)
+	first := r.chooseFirst(urgent)
 	s := Summary{
 		First: r.wordTasks(first), Urgent: len(urgent), FirstSteps: r.firstSteps(), RecoveryFile: r.rows.Setup.RecoveryFile,
-		Arriving: len(r.rows.Landings), OlderNews: r.olderNews,
+		Lines: r.listLines(first, urgent), Arriving: len(r.rows.Landings), OlderNews: r.olderNews,
 	}
 	s.Coming, s.ComingLater = r.listComing()
 	s.NotYet, s.Old = countQuiet(r.quiet, marketplace.QuietNotYet), countQuiet(r.quiet, marketplace.QuietOld)
-	shown, total := map[marketplace.TaskKind]int{}, map[marketplace.TaskKind]int{}
 	for _, t := range first {
-		if !t.unheard {
-			shown[t.kind]++
-		}
 		if t.landing {
 			s.ArrivingShown++
 		}
 		if t.followsBeds() {
 			s.BelowBeds++
 		}
-	}
-	// A lead's other requests are counted as "3 hosts have not answered yet", which would hide their own.
-	leads := r.me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
-	namesGuests := r.brief && r.countGuestsToPhone(first) <= firstShown
-	namesSteps := r.brief && peopleWithSteps(r.tasks, false) == 1
-	needsOwnLine := func(t task) bool {
-		isNamed := leads && t.own || namesGuests && t.phonesGuest() || namesSteps && t.step != nil
-		return isNamed && !t.isAmong(first)
-	}
-	unnamed := map[marketplace.TaskKind]int{} // the place in r.tasks of one that is not in first
-	pressing := map[marketplace.TaskKind]bool{}
-	var leading []task // the first of each kind
-	bedless, own := map[marketplace.TaskKind]bool{}, map[marketplace.TaskKind]int{}
-	firstUnheard := slices.IndexFunc(r.tasks, func(t task) bool { return t.unheard })
-	for i, t := range r.tasks {
-		if i == firstUnheard {
-			leading = append(leading, t)
-		}
-		if t.unheard {
-			continue
-		}
-		if needsOwnLine(t) {
-			leading = append(leading, t)
-			own[t.kind]++
-			continue
-		}
-		if total[t.kind] == 0 {
-			leading = append(leading, t)
-		}
-		if !t.isAmong(first) {
-			unnamed[t.kind] = i
-			pressing[t.kind] = pressing[t.kind] || !r.canWait(&t)
-		}
-		if total[t.kind] += max(t.count, 1); t.bedless {
-			bedless[t.kind] = true
-		}
-	}
-	place := func(t task) int {
-		if t.followsBeds() && !bedless[t.kind] {
-			return 1
-		}
-		return 0
-	}
-	slices.SortStableFunc(leading, func(x, y task) int { return place(x) - place(y) })
-	for i, t := range leading {
-		n, k := total[t.kind], kinds[t.kind]
-		if t.unheard {
-			s.Lines = append(s.Lines, r.unheardLines(t, first)...)
-			continue
-		}
-		if needsOwnLine(t) {
-			only := &r.wordTasks(leading[i : i+1])[0]
-			s.Lines = append(s.Lines, Line{Kind: t.kind, Count: 1, Title: k.Headline(1), Only: only, Later: r.canWait(&t)})
-			continue
-		}
-		if n == shown[t.kind] || isComing(t.kind) {
-			continue
-		}
-		line := Line{Kind: t.kind, Count: n, Title: k.Headline(n), Button: cmp.Or(k.listButton, "View list"), People: r.countContacts(t.kind)}
-		if line.People == 0 && own[t.kind] > 0 { // the list that it opens has those too
-			line.Count += own[t.kind]
-			line.Title = k.Headline(line.Count)
-		}
-		if line.NoBed = bedless[t.kind]; t.kind == marketplace.TaskPlaceArrival {
-			placing := r.placing()
-			if line.Title = placing.Title; placing.Before.IsZero() {
-				line.Button = "View list"
-			}
-		}
-		line.Later = !pressing[t.kind]
-		line.Routine = !line.NoBed && t.rank > int(tonight) && isRoutine(t.kind)
-		if t.kind == marketplace.TaskJourneySteps {
-			line.Title = k.Headline(peopleWithSteps(r.tasks, false))
-		}
-		if t.kind == marketplace.TaskRightToRent {
-			line.Title = r.rightToRentHeadline(r.tasks, n)
-		}
-		if shown[t.kind] > 0 && (r.brief || t.kind == marketplace.TaskPlaceArrival) {
-			line.sayNamed(shown[t.kind])
-		}
-		if at := unnamed[t.kind]; n == shown[t.kind]+1 {
-			line.Only = &r.wordTasks(r.tasks[at : at+1])[0]
-		}
-		s.Lines = append(s.Lines, line)
 	}
 	return s
 }

@@ -66,6 +66,8 @@ type Query struct {
 	Brief bool
 	Trust string
 
+	NoScripts bool // leave out what to say in a phone call, because the window shows that when the call is opened
+
 	Every         bool                 // list each task separately, rather than one task for many rooms or journeys
 	Kind          marketplace.TaskKind // list only this kind
 	Urgent        bool                 // list only what must be done today
@@ -136,7 +138,7 @@ var finders = []func(*reader){
 // AgendaOf works out the tasks of the person whom src views.
 func AgendaOf(src Source, rows *taskrows.Rows, q Query) Agenda {
 	r := newReader(src, rows)
-	r.every, r.brief = q.Every, q.Brief
+	r.every, r.brief, r.noScripts = q.Every, q.Brief, q.NoScripts
 	r.tasks = make([]task, 0, len(rows.Gaps)+len(rows.Bookings)+2*len(rows.Journeys)) // growing a long list is slow
 	for _, find := range finders {
 		find(r)
@@ -232,6 +234,7 @@ type reader struct {
 	left    map[string][]task // to the leads of each trust
 	sites   map[marketplace.ID]string
 
+	noScripts  bool                                    // see Query.NoScripts
 	journeys   map[marketplace.ID]*marketplace.Journey // see journeyOf
 	news       *probable.News                          // see stayNews
 	olderNews  bool                                    // see Summary.OlderNews
@@ -267,6 +270,7 @@ type task struct {
 	kind    marketplace.TaskKind
 	about   marketplace.ID
 	arrival marketplace.ID // the person it concerns, if any
+	person  marketplace.ID // who a line counts, if they may have several tasks of its kind
 	due     marketplace.Instant
 	count   int                   // how many tasks it represents, if more than one
 	urgent  bool                  // must be done today; rankTasks also sets this from the table of kinds
@@ -366,6 +370,14 @@ func (r *reader) isNews(at marketplace.Instant) bool { return at > r.now-taskrow
 func startOf(d marketplace.Date) marketplace.Instant {
 	year, month, date := d.Time().Date()
 	return marketplace.InstantOf(time.Date(year, month, date, 0, 0, 0, 0, marketplace.London))
+}
+
+// deadlineWords leaves out the time of a deadline that is at the end of its day.
+func deadlineWords(at marketplace.Instant) string {
+	if (at + 60).Date() > at.Date() {
+		return at.Date().Long()
+	}
+	return at.String()
 }
 
 // sentences joins those that are not empty.

@@ -123,7 +123,7 @@ func TestTodayComesFirstWithEachPersonOnce(t *testing.T) {
 	expect.Equal(t, a.Lines[1].Only.Kind, marketplace.TaskAnswerRequest) // although Ada is named above
 	a.Lines[1].Only = nil
 	expect.Equal(t, a.Lines, []today.Line{
-		{Kind: marketplace.TaskPlaceArrival, Count: 64, Title: "64 people need a bed in the next 3 weeks (including 3 named above)", Named: true, Button: "Find beds", NoBed: true},
+		{Kind: marketplace.TaskPlaceArrival, Count: 64, Title: "64 people need a bed in the next 3 weeks (including 3 named above)", Named: true, Button: "Find beds", NoBed: true, Urgent: true},
 		{Kind: marketplace.TaskAnswerRequest, Count: 1, Title: "1 room request needs an answer", Button: "View requests"},
 	})
 	expect.Equal(t, l.lookups, 6) // only what is shown is worded

@@ -2,7 +2,6 @@ package today
 
 import (
 	"cmp"
-	"slices"
 
 	"settle.example/settle/internal/feature/catchup"
 	"settle.example/settle/internal/feature/probable"
@@ -67,32 +66,6 @@ func (r *reader) whyMissing(j *marketplace.Journey) string {
 
 // UnheardHeadline sums up the guests whose first call is over 2 weeks late.
 func UnheardHeadline(n int) string { return "Nobody has heard from " + plural.Of(n, "guest") }
-
-func countUnheard(tasks []task) (n int) {
-	for i := range tasks {
-		if tasks[i].unheard {
-			n++
-		}
-	}
-	return n
-}
-
-// unheardLines returns the line that those calls share, unless all of them are named already.
-func (r *reader) unheardLines(leading task, named []task) []Line {
-	all, shown := countUnheard(r.tasks), countUnheard(named)
-	if all == shown {
-		return nil
-	}
-	line := Line{Kind: leading.kind, Count: all, Title: UnheardHeadline(all), Button: "View list", Unheard: true}
-	if shown > 0 && r.brief {
-		line.sayNamed(shown)
-	}
-	if all == shown+1 {
-		at := slices.IndexFunc(r.tasks, func(t task) bool { return t.unheard && !t.isAmong(named) })
-		line.Only = &r.wordTasks(r.tasks[at : at+1])[0]
-	}
-	return []Line{line}
-}
 
 // doubtAbout returns why a guest may not have stayed as booked. It is empty if the reader knows of no reason.
 func (r *reader) doubtAbout(b *taskrows.Booking) string {

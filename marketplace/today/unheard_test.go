@@ -59,7 +59,7 @@ func TestAfter14DaysOnlyBadNewsMakesACallUrgent(t *testing.T) {
 	})
 }
 
-func TestUnheardGuestsShareOneLine(t *testing.T) {
+func TestManyUnheardGuestsShareOneLine(t *testing.T) {
 	summary := func(h *home) (text string) {
 		for _, l := range today.AgendaOf(h, &h.Rows, today.Query{Summary: true, Brief: true}).Lines {
 			text += fmt.Sprintf("%s: %d", l.Title, l.Count)
@@ -72,12 +72,14 @@ func TestUnheardGuestsShareOneLine(t *testing.T) {
 	}
 	urgent := func(j *m.Journey) { j.Tries.Count = 2 }
 	checkText(t, summary, asIs, homeCases{
-		{"one", func(h *home) { h.awaitCall(h.ada, 20) }, "Nobody has heard from 1 guest: 1, opens Nobody has heard from Ada"},
-		{"two", func(h *home) { h.awaitCall(h.ada, 20); h.awaitCall(otherID, 30) }, "Nobody has heard from 2 guests: 2 … never opens"},
-		{"one is named above", func(h *home) {
-			urgent(h.awaitCall(otherID, 30))
-			h.awaitCall(h.ada, 20)
-		}, "2 guests (including 1 named above): 2, opens Nobody has heard from Ada"},
+		{"one", func(h *home) { h.awaitCall(h.ada, 20) }, "1, opens Nobody has heard from Ada"},
+		{"two", func(h *home) { h.awaitCall(h.ada, 20); h.awaitCall(otherID, 30) }, "opens Nobody has heard from Ada … opens Nobody has heard from Bea"},
+		{"four, and one who is named above", func(h *home) {
+			urgent(h.awaitCall(h.ada, 30))
+			for i := range byte(4) {
+				h.awaitCall(m.ID{9, i}, 20)
+			}
+		}, "Nobody has heard from 5 guests (including 1 named above): 5 … never opens"},
 		{"all are named above", func(h *home) { urgent(h.awaitCall(h.ada, 20)) }, nothing},
 		{"recent calls are named above", func(h *home) { h.awaitCall(h.ada, 9); h.awaitCall(otherID, 10) }, nothing},
 	})

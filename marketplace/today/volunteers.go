@@ -122,7 +122,7 @@ func (r *reader) answerDue(p taskrows.Pairing) (due marketplace.Instant, detail 
 	if !p.At.IsZero() && due >= p.At {
 		return due, "Answer as soon as you can, so that there is time to ask someone else if needed."
 	}
-	return due, fmt.Sprintf("Answer by %s, so that there is time to ask someone else if needed.", due)
+	return due, fmt.Sprintf("Answer by %s, so that there is time to ask someone else if needed.", deadlineWords(due))
 }
 
 // findWorkloadTasks finds what a volunteer needs to know about their limit and their offers.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/feature/waiting"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )
 
@@ -14,31 +15,58 @@ const (
 	taskHaveTheyMet    marketplace.TaskKind = "have_they_met"
 )
 
-// findAwaitedHelp counts the people who need a volunteer in one task, and asks about each volunteer who is silent.
+// findAwaitedHelp gives the people who need a volunteer one task, and asks about each volunteer who is silent.
 func (r *reader) findAwaitedHelp() {
-	people := 0
-	var wanted []string
+	var people []waiting.Person
 	for _, j := range slices.Concat(r.rows.Journeys, r.rows.Colleagues) {
 		if !j.InCare {
 			continue
 		}
-		needed := waiting.Recent(j.Journey, marketplace.HelpNeeded)
-		people += min(len(needed), 1)
-		for _, h := range needed {
-			wanted = append(wanted, h.Label())
+		if needed := waiting.Recent(j.Journey, marketplace.HelpNeeded); len(needed) > 0 {
+			people = append(people, waiting.Person{Journey: j.Journey, Awaited: needed})
 		}
 		for _, h := range waiting.Recent(j.Journey, marketplace.HelpSilent) {
 			r.askIfTheyMet(j.Journey, h)
 		}
 	}
-	if people == 0 {
-		return
+	if len(people) > mostNamed {
+		r.addWorded(task{kind: taskWaitingForHelp}, countWaiting(people))
+	} else if len(people) > 0 {
+		r.add(task{kind: taskWaitingForHelp}, func() text { return r.nameWaiting(people) })
+	}
+}
+
+func countWaiting(people []waiting.Person) text {
+	var wanted []string
+	for _, p := range people {
+		for _, h := range p.Awaited {
+			wanted = append(wanted, h.Label())
+		}
 	}
 	slices.Sort(wanted)
-	r.addWorded(task{kind: taskWaitingForHelp}, text{
-		title:  waiting.RecentHeadline(people),
-		detail: strings.Join(slices.Compact(wanted), " · "),
-	})
+	return text{title: waiting.RecentHeadline(len(people)), detail: strings.Join(slices.Compact(wanted), " · ")}
+}
+
+func (r *reader) nameWaiting(people []waiting.Person) (t text) {
+	var names []string
+	for _, p := range people {
+		var wanted []string
+		for _, h := range p.Awaited {
+			phrase := helpPhrase(h.Kind, "them")
+			if h.OrCoach {
+				phrase = "mentor or coach them"
+			}
+			wanted = append(wanted, phrase)
+		}
+		name := r.ArrivalName(p.Arrival)
+		names = append(names, name)
+		t.detail = sentences(t.detail, name+" needs someone to "+plural.And(wanted)+".")
+	}
+	t.title = names[0] + " is waiting for a volunteer"
+	if len(names) > 1 {
+		t.title = plural.And(names) + " are waiting for volunteers"
+	}
+	return t
 }
 
 // isCountedWish reports whether a step only repeats that someone is waiting for a buddy.

@@ -51,12 +51,11 @@ func TestTheGreenButtonIsTheNextStepOfSettingUp(t *testing.T) {
 	}
 }
 
-func TestOnlyATaskForLaterLosesTheDetailOnItsPage(t *testing.T) {
+func TestATaskForLaterKeepsItsDetail(t *testing.T) {
 	desk := uitest.New(t)
 	urgent := marketplace.Task{Kind: marketplace.TaskAnswerChange, Detail: "Urgent detail."}
 	later := marketplace.Task{Kind: urgent.Kind, Detail: "Later detail.", Also: "A warning.", Due: marketplace.InstantOf(desk.Now())}
 	summary := today.Summary{First: []marketplace.Task{urgent}, Lines: []today.Line{{Kind: later.Kind, Only: &later}}}
 	desk.Put(home.New(desk, &agenda{summary: summary}, ui.To(ui.PageHome)))
-	uitest.Wants(t, desk.Page(), urgent.Detail, later.Also, "Due "+later.Due.String())
-	uitest.Lacks(t, desk.Page(), later.Detail)
+	uitest.Wants(t, desk.Page(), urgent.Detail, later.Detail, later.Also)
 }

@@ -62,7 +62,7 @@ func (s *screen) otherTasks(d pageData) []fyne.CanvasObject {
 	var routine []today.Line
 	for _, l := range d.Lines {
 		switch {
-		case isRaised(d.Summary, l):
+		case s.isRaised(d, l):
 		case l.Routine:
 			routine = append(routine, l)
 		default:

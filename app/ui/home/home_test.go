@@ -121,7 +121,7 @@ func TestAConflictIsToldWithOtherRoomsToAskFor(t *testing.T) {
 	desk := uitest.New(t)
 	uitest.Shot(t, desk, "home-conflict", home.New(desk, d, ui.To(ui.PageHome)))
 	want := "Siân Rees confirmed the booking in time, but the nights had already been given to someone else. Nobody is at fault. It happened because 2 computers had not yet shared their changes. " +
-		"The room is reserved for Farah Khan from 7 December 2026 to 4 January 2027 (28 nights). Request another room for Amara Osei. This booking will stay open until you cancel it or move the guest to the new room."
+		"The room is reserved for Farah Khan from Monday 7 December to Monday 4 January (28 nights). Request another room for Amara Osei. This booking will stay open until you cancel it or move the guest to the new room."
 	if said := texts(desk.Window().Content()); !said[want] {
 		t.Errorf("it says %v", said)
 	}

@@ -37,7 +37,7 @@ var matchDrivers = ui.To(ui.PageMatch).Set("kind", marketplace.OfferPickup.Strin
 
 func queryOf(r ui.Route) today.Query {
 	from, _ := strconv.ParseUint(r.Get("from"), 10, 30)
-	q := today.Query{Every: true, Current: true, Offset: int(from), Limit: tasksAPage, Trust: r.Get("trust")}
+	q := today.Query{Every: true, Current: true, NoScripts: true, Offset: int(from), Limit: tasksAPage, Trust: r.Get("trust")}
 	q.Brief = q.Trust != "" || r.Get("own") != ""
 	switch which := r.Get("tasks"); {
 	case which == listToday:
@@ -51,7 +51,7 @@ func queryOf(r ui.Route) today.Query {
 	case quietLists[marketplace.Quiet(which)].title != "":
 		q.Quiet = marketplace.Quiet(which)
 	case which != listAll:
-		return today.Query{Summary: true, Journeys: true, Brief: true, Current: true}
+		return today.Query{Summary: true, Journeys: true, Brief: true, Current: true, NoScripts: true}
 	}
 	return q
 }

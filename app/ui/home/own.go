@@ -65,7 +65,7 @@ func (s *screen) ownPage(d pageData) fyne.CanvasObject {
 	d.leaveOut(p.Covers)
 	p.Warnings = append(s.banners(d), p.Warnings...)
 	p.Urgent = taskCard("Today", s.todayRows(d))
-	p.Tasks = slices.Concat(taskCard("Your tasks", s.ownRows(d, p.Covers)), p.Tasks, taskCard("Coming up", s.comingRows(d)))
+	p.Tasks = slices.Concat(taskCard("Your tasks", s.lineRows(d, anyLine)), p.Tasks, taskCard("Coming up", s.comingRows(d)))
 	p.People = append(p.People, taskCard("Get started", s.firstSteps(d.Summary, p.IsIdle() && s.mainJob == nil))...)
 	if p.IsIdle() {
 		p.Tasks = append(p.Tasks, s.noRequests(len(p.Offers) > 0))
@@ -84,33 +84,14 @@ func (d *pageData) leaveOut(covered func(marketplace.Task) bool) {
 		d.Urgent = len(d.First)
 	}
 	d.BelowBeds = 0
+	d.Lines = slices.DeleteFunc(slices.Clone(d.Lines), func(l today.Line) bool {
+		if l.Only != nil {
+			return covered(*l.Only)
+		}
+		return !slices.ContainsFunc(d.Counted[l.Kind], func(id marketplace.ID) bool { return !covered(marketplace.Task{Kind: l.Kind, About: id}) })
+	})
 	d.FirstSteps = slices.DeleteFunc(slices.Clone(d.FirstSteps), covered)
 	d.Coming = slices.DeleteFunc(slices.Clone(d.Coming), func(c today.Coming) bool { return covered(c.Task) })
-}
-
-// mostOfAKind is how many tasks of one kind are written out. More share a line.
-const mostOfAKind = 3
-
-// ownRows returns the tasks that are neither on a card nor under Today.
-func (s *screen) ownRows(d pageData, covered func(marketplace.Task) bool) (rows []fyne.CanvasObject) {
-	for _, l := range d.Lines {
-		if !slices.ContainsFunc(d.Counted[l.Kind], func(id marketplace.ID) bool { return !covered(marketplace.Task{Kind: l.Kind, About: id}) }) {
-			continue
-		}
-		tasks := slices.DeleteFunc(slices.Clone(d.Tasks), func(t marketplace.Task) bool { return t.Kind != l.Kind })
-		allWorded := len(tasks) == len(d.Counted[l.Kind])
-		tasks = slices.DeleteFunc(tasks, func(t marketplace.Task) bool { return covered(t) || d.isFirst(t) })
-		if allWorded && len(tasks) <= mostOfAKind {
-			rows = append(rows, s.taskRows(d, tasks)...)
-		} else {
-			rows = append(rows, s.lineRow(d, l))
-		}
-	}
-	return rows
-}
-
-func (d *pageData) isFirst(t marketplace.Task) bool {
-	return slices.ContainsFunc(d.First, func(f marketplace.Task) bool { return f.Kind == t.Kind && f.About == t.About && f.Title == t.Title })
 }
 
 // noRequests invites someone who has offered nothing to do so.

@@ -37,7 +37,7 @@ func (*threeTasks) Agenda(context.Context, today.Query) (a today.Agenda, _ error
 		{Kind: m.TaskAnswerRequest, About: m.ID{3}, Title: "Chi’s task"},
 	}
 	a.First, a.Urgent = a.Tasks[:2], 2
-	a.Lines = []today.Line{{Kind: m.TaskAnswerRequest, Title: "3 requests", Button: "View list"}}
+	a.Lines = []today.Line{{Kind: m.TaskAnswerRequest, Only: &a.Tasks[2]}}
 	a.Counted = map[m.TaskKind][]m.ID{m.TaskAnswerRequest: {{1}, {2}, {3}}}
 	return a, nil
 }

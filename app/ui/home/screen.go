@@ -40,6 +40,17 @@ type pageData struct {
 	sections  []func(*ownpage.Page)
 }
 
+// worded returns the tasks that the page may write out.
+func (d *pageData) worded() []marketplace.Task {
+	all := slices.Concat(d.First, d.Tasks)
+	for _, l := range d.Lines {
+		if l.Only != nil {
+			all = append(all, *l.Only)
+		}
+	}
+	return all
+}
+
 type screen struct {
 	allSteps  bool // the later first steps are shown too
 	allTrusts bool // not only the worst
@@ -105,9 +116,7 @@ func (s *screen) load() {
 		return d, err
 	}
 	ui.Load(s.desk.Work(), &s.latest, read, func(d pageData, err error) {
-		s.incident = slices.ContainsFunc(slices.Concat(d.First, d.Tasks), func(t marketplace.Task) bool {
-			return today.KindOf(t.Kind).Confidential
-		})
+		s.incident = slices.ContainsFunc(d.worded(), func(t marketplace.Task) bool { return today.KindOf(t.Kind).Confidential })
 		for _, kind := range today.Dismissible() {
 			if s.desk.Setting(today.DismissSetting(kind, marketplace.DateOf(now))) != "" { // the store may not have saved it yet
 				d.Lines = slices.DeleteFunc(d.Lines, func(l today.Line) bool { return l.Kind == kind })
@@ -209,8 +218,8 @@ func (s *screen) Help() []ui.HelpSection {
 	const leads = marketplace.RoleLead | marketplace.RoleCoordinator
 	sections := []ui.HelpSection{
 		{Heading: "Today", Body: "These tasks are urgent, or are due by midday on the next weekday. " +
-			"Each person is only listed once. The number beside Home in the menu only counts these tasks."},
-		{Heading: "Your other tasks", Body: "The most pressing come first. Tasks of the same type share a row. Select its button to see the full list. " +
+			"Each guest is usually only listed once. The number beside Home in the menu only counts these tasks."},
+		{Heading: "Your other tasks", Body: "The most pressing come first. More than 3 of the same type share a row. Select its button to see the full list. " +
 			"Late tasks have a red icon."},
 	}
 	add := func(roles marketplace.Roles, heading, body string) {

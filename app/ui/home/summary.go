@@ -135,24 +135,30 @@ func (s *screen) urgentRows(d pageData) []fyne.CanvasObject {
 	}
 	above := len(d.First) - d.BelowBeds
 	rows := tasks(d.First[:above])
-	for _, l := range d.Lines {
-		if isRaised(d.Summary, l) {
-			rows = append(rows, s.lineRow(d, l))
+	raise := func(beds bool) {
+		for _, l := range d.Lines {
+			if l.NoBed == beds && s.isRaised(d, l) {
+				rows = append(rows, s.lineRow(d, l))
+			}
 		}
 	}
+	raise(true)
 	landings := len(rows)
 	if len(d.conflicts) > 0 { // a double booking can fill the screen
 		landings = 0
 	}
 	rows = append(rows, tasks(d.First[above:])...)
+	raise(false)
 	if d.Arriving > d.ArrivingShown || d.Arriving > 0 && len(d.conflicts) > 0 {
 		rows = slices.Insert(rows, landings, s.linkTo(today.ArrivingHeadline(d.Arriving), listRoute(listArriving)))
 	}
 	return rows
 }
 
+func anyLine(today.Line) bool { return true }
+
 func (s *screen) kindRows(d pageData) []fyne.CanvasObject {
-	return append(s.lineRows(d, func(today.Line) bool { return true }), s.linkToAll(d)...)
+	return append(s.lineRows(d, anyLine), s.linkToAll(d)...)
 }
 
 // weekCards separates a lead's work for this week from the work that can wait.
@@ -167,7 +173,7 @@ func (s *screen) weekCards(d pageData) []fyne.CanvasObject {
 
 func (s *screen) lineRows(d pageData, wanted func(today.Line) bool) (rows []fyne.CanvasObject) {
 	for _, l := range d.Lines {
-		if wanted(l) && !isRaised(d.Summary, l) {
+		if wanted(l) && !s.isRaised(d, l) {
 			rows = append(rows, s.lineRow(d, l))
 		}
 	}
@@ -182,12 +188,15 @@ func (s *screen) linkToAll(d pageData) []fyne.CanvasObject {
 	return []fyne.CanvasObject{s.linkTo("View all tasks", listRoute(listAll))}
 }
 
-// isRaised reports whether a line goes under Today, where lesser tasks would otherwise come before a missing bed.
-func isRaised(summary today.Summary, l today.Line) bool { return l.NoBed && summary.BelowBeds > 0 }
+// isRaised reports whether a line goes under Today. A coordinator's page only has room there for missing beds, where
+// lesser tasks would otherwise come before them.
+func (s *screen) isRaised(d pageData, l today.Line) bool {
+	return l.Urgent && (!s.wide || l.NoBed && d.BelowBeds > 0)
+}
 
 func (s *screen) lineRow(d pageData, l today.Line) fyne.CanvasObject {
 	if l.Only != nil {
-		return s.task(inBrief(*l.Only))
+		return s.task(*l.Only)
 	}
 	if record := s.recordButton(l.Kind, d.Counted[l.Kind]...); record != nil {
 		return taskRow(marketplace.Task{Kind: l.Kind, Title: l.Title}, record)

@@ -157,7 +157,7 @@ func TestTheLineOfMissingBedsGoesBetweenSafetyAndOtherTasks(t *testing.T) {
 	desk, want := uitest.New(t), []string{"Move Ada", "2 people need a bed", "Cy arrives today"}
 	desk.Put(home.New(desk, &agenda{summary: today.Summary{
 		First: []marketplace.Task{{Kind: "move_guest", Title: want[0]}, {Kind: "arrives_today", Title: want[2]}}, BelowBeds: 1,
-		Lines: []today.Line{{Kind: marketplace.TaskPlaceArrival, Title: want[1], Button: "Find beds", NoBed: true}},
+		Lines: []today.Line{{Kind: marketplace.TaskPlaceArrival, Title: want[1], Button: "Find beds", NoBed: true, Urgent: true}},
 	}}, ui.To(ui.PageHome)))
 	var got []string
 	uitest.Walk(desk.Page(), func(o fyne.CanvasObject) {

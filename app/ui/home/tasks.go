@@ -99,10 +99,18 @@ func (s *screen) taskRows(d pageData, tasks []marketplace.Task) (rows []fyne.Can
 
 // task shows a task with its ways, best first, or else a button to its page.
 func (s *screen) task(t marketplace.Task) fyne.CanvasObject {
+	t = s.withNearDates(t)
 	if s.wide {
 		return xwidget.WithActions(taskLeast, taskRow(t), s.taskButtons(t)...)
 	}
 	return taskRow(t, s.taskButtons(t)...)
+}
+
+func (s *screen) withNearDates(t marketplace.Task) marketplace.Task {
+	for _, text := range []*string{&t.Title, &t.Detail, &t.Also} {
+		*text = standing.WithNearDates(s.desk.Now(), *text)
+	}
+	return t
 }
 
 func (s *screen) taskButtons(t marketplace.Task) []fyne.CanvasObject {
@@ -162,19 +170,6 @@ func more(first *xwidget.Button, buttons []fyne.CanvasObject) fyne.CanvasObject 
 	return menu
 }
 
-// inBrief leaves out a detail that the task's own page repeats, and keeps the deadline.
-func inBrief(t marketplace.Task) marketplace.Task {
-	onlyOpens := len(t.Ways()) == 0 && t.Kind == marketplace.TaskAnswerChange
-	if !onlyOpens && today.KindOf(t.Kind).Topic != today.TopicCalls {
-		return t
-	}
-	t.Detail = ""
-	if !t.Due.IsZero() {
-		t.Detail = "Due " + t.Due.String() + "."
-	}
-	return t
-}
-
 var plannedKinds = map[marketplace.TaskKind]asplanned.Kind{
 	marketplace.TaskMarkArrived: asplanned.Arrival, marketplace.TaskMarkLeft: asplanned.Departure,
 }
@@ -192,6 +187,7 @@ func isIncident(t marketplace.Task) bool { return today.KindOf(t.Kind).Topic == 
 
 // incidentBanner shows an urgent incident above every other task.
 func (s *screen) incidentBanner(t marketplace.Task) fyne.CanvasObject {
+	t = s.withNearDates(t)
 	arrange := xwidget.VBox
 	if s.wide {
 		arrange = xwidget.Row

@@ -205,6 +205,21 @@ func TestAnArrivalWhoUsesTheSupportPageIsNotAddedAgain(t *testing.T) {
 	expect.Equal(t, w.importReply(email).Items[0].Support.Person, m.ID{})
 }
 
+func TestSomeoneWhoArrivedOverAYearAgoKeepsTheirRecord(t *testing.T) {
+	w := newTrust(t)
+	w.do(m.ChangeArrival{
+		Arrival: w.arrival, Facts: m.ArrivalFacts{Org: "RA2", Group: "nurse", At: landing(1, 25, 9), Airport: "LHR", Nights: 365},
+		Personal: &m.Personal{Given: "Anju", Family: "Kurian", Email: "anju@example.org"},
+	})
+	w.now = landing(1, 25, 9).Time().AddDate(0, 0, int(m.JourneyLasts)+1)
+	it := w.importReply(emailFrom(t, w.supportHTML(offerOf(m.OfferMentor)), "Ask for a mentor", "anju@example.org")).Items[0]
+	expect.Equal(t, it.Support.Person, w.arrival)
+	w.do(*it.Support)
+	ranking, err := match.Read(t.Context(), w.store, match.Rank, match.Need{Arrival: w.arrival, Kind: m.OfferMentor})
+	expect.NoError(t, err)
+	expect.Equal(t, ranking.Caution, "")
+}
+
 func TestTheSupportPagesOffersCanBeImported(t *testing.T) {
 	w := newTrust(t)
 	for _, button := range []string{"Offer a room", "Offer to be a mentor", "Offer to be a buddy"} {

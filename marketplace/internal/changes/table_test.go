@@ -279,7 +279,7 @@ var expiries = []row{
 var noRow = map[string]string{
 	"it adds something that no arrangement relies on yet": `marketplace.RecordArrival marketplace.RecordColleague
 		marketplace.AddHome marketplace.ListRoom marketplace.MakeOffer marketplace.InvitePerson marketplace.AddAwaitedHost
-		marketplace.AddAwaitedVolunteer roomoffer.Offer roomoffer.Send listroom.newRoom listroom.addHost`,
+		marketplace.AddAwaitedVolunteer roomoffer.Offer roomoffer.Send listroom.newRoom listroom.addHost reply.SupportRequest`,
 	"it acts on a booking itself, which TestBusyWeeks covers": `marketplace.RequestBooking marketplace.AcceptBooking
 		marketplace.ConfirmBooking marketplace.DraftBooking marketplace.CallHosts marketplace.StopCalls marketplace.AdvanceCalls
 		marketplace.WithdrawBooking marketplace.DeclineBooking marketplace.ReleaseBooking marketplace.CancelBooking
@@ -295,7 +295,7 @@ var noRow = map[string]string{
 	"it is a message, a note or a photo": `marketplace.RecordMessage marketplace.FollowUpMessage marketplace.RecordAnswers
 		safety.FollowUpHost safety.FollowUpGuest safety.MisfileAnswers
 		marketplace.TickStep marketplace.RecordNoAnswer marketplace.WriteLetter marketplace.SealLetter marketplace.LogContact
-		marketplace.NoteWishToMove marketplace.RecordUnanswered marketplace.RecordNotices marketplace.AddPhoto waiting.Withdraw
+		marketplace.NoteWishToMove marketplace.RecordUnanswered marketplace.RecordNotices marketplace.AddPhoto waiting.Want waiting.Withdraw
 		marketplace.RemovePhoto reply.saveMessage marketplace.EraseLetter diary.Add diary.MarkDone diary.PutOff diary.HandOver diary.Erase giveaway.Remove`,
 	"it follows up an incident, and neither stops nor resumes placements": `safety.AddNote safety.TakeIncident
 		safety.CloseIncident safety.ReopenIncident`,

@@ -2,6 +2,7 @@ package ui
 
 import (
 	"slices"
+	"sync"
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
@@ -58,7 +59,9 @@ func (s *Shell) OpenPalette() {
 		return
 	}
 	s.over.palette = xwidget.NewCommandPalette("Search for a page, person or action", s.commands())
-	s.over.palette.OnSearch = s.find
+	suggestions := sync.OnceValue(s.suggestions) // not until something is typed
+	s.over.palette.Suggest = func(query string) []xwidget.Command { return suggestions().find(query) }
+	s.over.palette.OnSearch, s.over.palette.OnHelp = s.find, s.Help
 	s.over.palette.ShowIn(s.over.canvas())
 }
 
@@ -81,10 +84,8 @@ func (s *Shell) commands() []xwidget.Command {
 			all = append(all, xwidget.Command{Title: v.title, Hint: "Recent", Icon: s.itemOf(v.route).icon, Run: s.goes(v.route)})
 		}
 	}
-	for _, a := range acts {
-		if (a.roles == 0 || s.o.Me.Roles.Has(a.roles)) && !s.o.Me.Removed {
-			all = append(all, xwidget.Command{Title: a.title, Hint: "Open", Words: a.words, Icon: a.icon, Run: s.goes(a.route)})
-		}
+	for _, a := range s.acts() {
+		all = append(all, xwidget.Command{Title: a.title, Hint: "Open", Words: a.words, Icon: a.icon, Run: s.goes(a.route)})
 	}
 	if searcher, ok := s.screen.(Searcher); ok {
 		all = append(all, xwidget.Command{Title: "Search on this page", Hint: "Action", Keys: chord("F"), Icon: look.IconFind, Run: searcher.FocusSearch})
@@ -106,7 +107,10 @@ type act struct {
 	roles        marketplace.Roles
 }
 
-const problemWords = "record an incident safety safeguarding unsafe emergency"
+// acts returns those that the user may open.
+func (s *Shell) acts() []act {
+	return slices.DeleteFunc(slices.Clone(acts), func(a act) bool { return s.o.Me.Removed || a.roles != 0 && !s.o.Me.Roles.Has(a.roles) })
+}
 
 var acts = []act{
 	{"Offer help", "volunteer buddy pickup driver mentor", look.IconWelcome, To(PageOffer), 0},
@@ -126,8 +130,7 @@ var acts = []act{
 	{"Import directory entries", "spreadsheet csv excel upload services events", look.IconUpload, To(PageImport).Set("what", "directory"), leads},
 	{"View help given by volunteers", "report figures pickups buddies mentoring", look.IconReports, To(PageNights).Set("show", "help"), leads},
 	{"Approvals", "checks hosts volunteers dbs approve safeguarding", look.IconCheck, To(PagePeople).Set("view", "approvals"), leads},
-	{"Choose a booking to report a problem", problemWords, look.IconWarning, To(PageBookings), marketplace.RoleHost},
-	{"Choose a match to report a problem", problemWords, look.IconWarning, To(PageWelcome), marketplace.RoleVolunteer},
+	{"Income and tax", "rent a room limit", look.IconPound, To(PageMyRooms).Set("view", "tax"), marketplace.RoleHost},
 	{"Stopped placements", "stop resume safety safeguarding", look.IconLock, To(PagePeople).Set("view", "stops"), leads},
 	{"Create arrival packs", "make cohort pdf folder missing", look.IconDownload, To(PagePacks), leads},
 	{"Action plan", "pledge progress", look.IconReports, To(PageProgress).Set("view", "plan"), leads},

@@ -44,7 +44,7 @@ type Dropper interface{ Dropped([]fyne.URI) }
 // Paster is a Screen that takes what is pasted while no field has the focus.
 type Paster interface{ Pasted(text string) }
 
-// Maker makes a page's Screen for a route.
+// Maker makes a page's Screen for a route. It must do nothing else, because Search makes screens only to read their help.
 type Maker func(Desk, Route) Screen
 
 // Desk is what a screen may ask of the shell. All methods are for the UI goroutine.

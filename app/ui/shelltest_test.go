@@ -67,9 +67,13 @@ type page struct {
 	reloaded int
 	ran      int
 	closed   int
+	built    func()
 }
 
 func (p *page) Content() fyne.CanvasObject {
+	if p.built != nil {
+		p.built()
+	}
 	return xwidget.VBox(8, xwidget.NewText(xwidget.Title, "Page "+string(p.route.Page)), p.search)
 }
 
@@ -124,17 +128,18 @@ func newBench(t *testing.T, roles marketplace.Roles, work *ui.Work) *bench {
 	makers := map[ui.Page]ui.Maker{}
 	for _, p := range []ui.Page{ui.PageHome, ui.PageFind, ui.PageRoom, ui.PageBookings, ui.PageListRoom, ui.PageSharing, ui.PageSpeakUp, ui.PageIncident} {
 		makers[p] = func(_ ui.Desk, r ui.Route) ui.Screen {
-			b.page = &page{route: r, search: xwidget.NewSearchField("")}
+			made := &page{route: r, search: xwidget.NewSearchField("")}
+			made.built = func() { b.page = made }
 			if !r.ID.IsZero() {
-				b.page.title = "Room in " + r.Get("town")
+				made.title = "Room in " + r.Get("town")
 			}
 			if r.Page == ui.PageSharing {
-				return &taker{b.page, &b.taken}
+				return &taker{made, &b.taken}
 			}
 			if b.keeps {
-				return keepable{b.page, b}
+				return keepable{made, b}
 			}
-			return b.page
+			return made
 		}
 	}
 	b.store.me = marketplace.Me{Actor: marketplace.Actor{Person: marketplace.ID{1}, Roles: roles}, Name: "Siân Rees"}

@@ -31,7 +31,7 @@ func TestPaletteOffersWhatThePersonMayDo(t *testing.T) {
 		want  string
 	}{
 		{"a host", marketplace.RoleHost, "Wave a flag, Home, My rooms, Bookings, Directory, Speak up, Settings, This computer, Sharing, " +
-			"Offer help, Offer a room, Choose a booking to report a problem, Search on this page, Read this page, Help with this page"},
+			"Offer help, Offer a room, Income and tax, Search on this page, Read this page, Help with this page"},
 		{"a lead", marketplace.RoleLead, "Wave a flag, Home, Arrivals, Requests, Bookings, Rooms, " +
 			"Find a room, My rooms, Add a room, Volunteers, People, Incidents, Organisations, Directory, Rent owed, Reports, Nights, Progress, Beds needed, Speak up, " +
 			"Settings, This computer, Sharing, Rent cap, Arrival steps, Pack text, Scheme details, Offer help, Offer a room, Offer a room for a host or trust, Add an arrival, Reminders, Import arrivals, " +
@@ -89,7 +89,8 @@ func TestPaletteRemembersEachPageOnce(t *testing.T) {
 	b.Go(ui.To(ui.PageHome))
 	b.ctrl(fyne.KeyK)
 	b.typeIn("room in")
-	if got, want := b.titles(), "Room in B, Room in A, Room in H, Room in G, Room in F, Room in E, My rooms, Find a room"; got != want {
+	expect.Equal(t, strings.Count(b.titles(), "Room in "), 6)
+	if got, want := b.titles(), "Room in B, Room in A, Room in H, Room in G, Room in F, Room in E, "; !strings.HasPrefix(got, want) {
 		t.Errorf("offers %q, want %q", got, want)
 	}
 }

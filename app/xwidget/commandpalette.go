@@ -1,6 +1,9 @@
 package xwidget
 
 import (
+	"slices"
+	"strings"
+
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
 
@@ -35,10 +38,16 @@ type CommandPalette struct {
 	Commands []Command
 	// OnSearch receives the query. The owner must answer with [CommandPalette.SetFound].
 	OnSearch func(query string)
+	// Suggest, if set, returns commands that suit a query, the best first. They follow those that match by title.
+	Suggest func(query string) []Command
+	// OnHelp, if set, is offered when nothing matches.
+	OnHelp func()
 
 	fixed      int  // how many commands do not come from SetFound
 	waiting    bool // for SetFound
-	shown      []int
+	chosen     bool // Enter was pressed on a suggestion while waiting, so a person may yet come first
+	named      int  // how many of shown match by title
+	shown      []Command
 	background *Surface
 	search     *TextField
 	list       *listView
@@ -48,7 +57,7 @@ type CommandPalette struct {
 
 // NewCommandPalette returns a hidden palette. Commands keep their order until something is typed.
 func NewCommandPalette(placeholder string, commands []Command) *CommandPalette {
-	p := &CommandPalette{Commands: commands, fixed: len(commands), shown: ranked(commands, "")}
+	p := &CommandPalette{Commands: commands, fixed: len(commands), shown: commands, named: len(commands)}
 	p.background = newPanel(look.CardRadius)
 	p.search = NewSearchField(placeholder)
 	p.search.OnChanged = p.searched
@@ -82,7 +91,7 @@ func (p *CommandPalette) Search(query string) {
 }
 
 func (p *CommandPalette) searched(query string) {
-	p.waiting = p.OnSearch != nil
+	p.waiting, p.chosen = p.OnSearch != nil, false
 	p.filter(query)
 	if p.OnSearch != nil {
 		p.OnSearch(query)
@@ -92,38 +101,61 @@ func (p *CommandPalette) searched(query string) {
 // SetFound replaces the owner's search results and keeps the selection.
 func (p *CommandPalette) SetFound(found []Command) {
 	p.waiting = false
-	if len(found) == 0 && len(p.Commands) == p.fixed && len(p.shown) > 0 {
-		return
+	if len(found) > 0 || len(p.Commands) > p.fixed || len(p.shown) == 0 {
+		at := p.list.current
+		p.Commands = append(p.Commands[:p.fixed:p.fixed], found...)
+		p.filter(p.search.Text())
+		p.list.current = min(max(at, 0), len(p.shown)-1)
+		p.Refresh()
 	}
-	at := p.list.current
-	p.Commands = append(p.Commands[:p.fixed:p.fixed], found...)
-	p.filter(p.search.Text())
-	p.list.current = min(max(at, 0), len(p.shown)-1)
-	p.Refresh()
+	if p.chosen && p.IsOpen() {
+		p.run(0)
+	}
 }
 
 // Titles returns the titles that are shown at present, the best first.
 func (p *CommandPalette) Titles() []string {
 	titles := make([]string, len(p.shown))
-	for i, at := range p.shown {
-		titles[i] = p.Commands[at].Title
+	for i, c := range p.shown {
+		titles[i] = c.Title
 	}
 	return titles
 }
 
 func (p *CommandPalette) filter(query string) {
-	p.shown = ranked(p.Commands, query)
+	named, others := ranked(p.Commands, query)
+	p.shown, p.named = named, len(named)
+	if p.Suggest != nil && strings.TrimSpace(query) != "" {
+		suggested := slices.DeleteFunc(p.Suggest(query), among(named))
+		p.shown = append(p.shown, suggested...)
+		others = slices.DeleteFunc(others, among(suggested))
+	}
+	p.shown = append(p.shown, others...)
+	p.none.Content = "No results for “" + query + "”."
+	if len(p.shown) == 0 && !p.waiting && p.OnHelp != nil {
+		p.shown = []Command{{Title: "No results. Open Help, or try other words", Keys: "F1", Icon: look.IconHelp, Run: p.OnHelp}}
+	}
 	p.list.current = min(0, len(p.shown)-1)
 	p.list.ScrollToTop()
-	p.none.Content = "No results for “" + query + "”."
 	p.Refresh()
+}
+
+// among returns a test for whether a command is already in a list.
+func among(listed []Command) func(Command) bool {
+	return func(c Command) bool {
+		return slices.ContainsFunc(listed, func(other Command) bool { return other.Title == c.Title && other.Hint == c.Hint })
+	}
 }
 
 func (p *CommandPalette) run(i int) {
 	if i < 0 || i >= len(p.shown) {
 		return
 	}
-	c := p.Commands[p.shown[i]]
+	p.chosen = p.waiting && p.named == 0 && i == 0
+	if p.chosen {
+		return
+	}
+	c := p.shown[i]
 	p.Close()
 	if c.Run != nil {
 		c.Run()
@@ -153,7 +185,7 @@ func (p *CommandPalette) handleKey(ev *fyne.KeyEvent) {
 // AccessibilityLabel names the palette and its current command.
 func (p *CommandPalette) AccessibilityLabel() string {
 	if i := p.list.current; i >= 0 && i < len(p.shown) {
-		return "Commands: " + p.Commands[p.shown[i]].Title
+		return "Commands: " + p.shown[i].Title
 	}
 	return "Commands"
 }

@@ -122,3 +122,31 @@ func TestPaletteFindsEveryCommandByItsTitle(t *testing.T) {
 		}
 	})
 }
+
+func TestPalettePutsSuggestionsBetweenTitlesAndOtherWords(t *testing.T) {
+	newApp(t, look.Light)
+	all := []xwidget.Command{{Title: "Find a room", Words: "bed"}, {Title: "Beds needed"}, {Title: "People", Words: "embed"}}
+	p := xwidget.NewCommandPalette("", all)
+	p.Suggest = func(string) []xwidget.Command { return []xwidget.Command{{Title: "Book a room"}, all[1]} }
+	p.Search("bed")
+	if got := strings.Join(p.Titles(), ", "); got != "Beds needed, Book a room, Find a room" {
+		t.Errorf("found %q", got)
+	}
+}
+
+func TestPaletteWaitsForPeopleBeforeRunningASuggestion(t *testing.T) {
+	w := show(t, xwidget.NewText(xwidget.Body, "The page"), 900, 700)
+	ran := ""
+	p := xwidget.NewCommandPalette("", nil)
+	p.OnSearch = func(string) {}
+	p.Suggest = func(string) []xwidget.Command {
+		return []xwidget.Command{{Title: "Pay hosts", Run: func() { ran += "job" }}}
+	}
+	p.ShowIn(w.Canvas())
+	p.Search("pay")
+	typeKey(w, fyne.KeyReturn)
+	p.SetFound([]xwidget.Command{{Title: "Payal Shah", Run: func() { ran += "person" }}})
+	if ran != "person" || p.IsOpen() {
+		t.Errorf("ran %q, open %v", ran, p.IsOpen())
+	}
+}

@@ -39,7 +39,7 @@ func (r *commandRow) command() (Command, bool) {
 	if r.index < 0 || r.index >= len(r.of.shown) {
 		return Command{}, false
 	}
-	return r.of.Commands[r.of.shown[r.index]], true
+	return r.of.shown[r.index], true
 }
 
 // AccessibilityLabel reads out the command.

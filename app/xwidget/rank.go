@@ -41,8 +41,6 @@ func rankWord(title, all, word string) int {
 		return 4
 	case strings.Contains(title, word):
 		return 3
-	case strings.Contains(all, word):
-		return 2
 	case len(word) > 1 && strings.HasPrefix(initials(title), word):
 		return 5
 	}
@@ -66,8 +64,14 @@ func initials(s string) string {
 	return b.String()
 }
 
-// ranked returns the indices of matching commands, best first. The sort is stable.
-func ranked(commands []Command, query string) []int {
+// isNamed reports whether each word of a query begins a word of the title.
+func (c Command) isNamed(query string) bool {
+	title := written.Fold(c.Title)
+	return !slices.ContainsFunc(strings.Fields(written.Fold(query)), func(word string) bool { return !beginsWord(title, word) })
+}
+
+// ranked returns the commands that match by title, and those that match in another way, best first. The sort is stable.
+func ranked(commands []Command, query string) (named, others []Command) {
 	type hit struct{ index, rank int }
 	var hits []hit
 	for i, c := range commands {
@@ -76,9 +80,12 @@ func ranked(commands []Command, query string) []int {
 		}
 	}
 	slices.SortStableFunc(hits, func(a, b hit) int { return b.rank - a.rank })
-	out := make([]int, len(hits))
-	for i, h := range hits {
-		out[i] = h.index
+	for _, h := range hits {
+		if c := commands[h.index]; c.isNamed(query) {
+			named = append(named, c)
+		} else {
+			others = append(others, c)
+		}
 	}
-	return out
+	return named, others
 }

@@ -39,12 +39,12 @@ func (m *members) contactCell(r marketplace.MemberRow) xwidget.Cell {
 
 // contact shows how to reach a member, and what their lead can do for them. A registrar can only correct their name. It is
 // nil for anyone else.
-func (m *members) contact(r marketplace.MemberRow, then func(func()) func()) fyne.CanvasObject {
+func (m *members) contact(r marketplace.MemberRow, sheet *drawer) fyne.CanvasObject {
 	data, ok := m.s.data.(contactData)
 	desk, id := m.s.desk, r.Person.ID
 	if !ok || !r.This && !desk.Me().Speaks(r.Person.Org) {
 		if ok && m.s.manages() {
-			return xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Edit name", then(func() { m.rename(r) })))
+			return xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Edit name", sheet.then(func() { m.rename(r) })))
 		}
 		return nil
 	}
@@ -64,8 +64,8 @@ func (m *members) contact(r marketplace.MemberRow, then func(func()) func()) fyn
 		email += " (emails are turned off)"
 	}
 	acts := xwidget.Flow(look.Space8)
-	button := func(label string, do func()) { acts.Add(xwidget.NewButton(xwidget.Secondary, label, then(do))) }
-	button("Edit contact details", func() { ui.EditContact(desk, data, id, nameOf(r)) })
+	sheet.add(acts, xwidget.Secondary, "Edit contact details", func() { ui.EditContact(desk, data, id, nameOf(r)) })
+	button := func(label string, do func()) { sheet.addRare(acts, xwidget.Secondary, label, do) }
 	if !slices.ContainsFunc(r.Devices, func(d marketplace.Device) bool { return !d.Revoked }) {
 		if r.Person.Roles.Has(marketplace.RoleHost) {
 			button("Offer their room", func() { desk.Go(ui.To(ui.PageListRoom).Set("for", id.String())) })

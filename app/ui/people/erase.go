@@ -11,17 +11,17 @@ import (
 )
 
 // rights returns the buttons that answer a member's request for their data, as far as the user may.
-func (s *screen) rights(r marketplace.MemberRow, then func(func()) func()) *fyne.Container {
+func (s *screen) rights(r marketplace.MemberRow, d *drawer) *fyne.Container {
 	acts := xwidget.Flow(look.Space8)
 	if src, ok := s.data.(held.MemberSource); ok && (r.This || s.desk.Me().Speaks(r.Person.Org)) {
 		label := "Save a copy of their data"
 		if r.This {
 			label = "Save a copy of my data"
 		}
-		acts.Add(xwidget.NewButton(xwidget.Quiet, label, then(func() { ui.SaveMemberHeld(s.desk, src, label, r.Person.ID) })))
+		d.addRare(acts, xwidget.Quiet, label, func() { ui.SaveMemberHeld(s.desk, src, label, r.Person.ID) })
 	}
 	if r.This || s.coordinates() {
-		acts.Add(xwidget.NewButton(xwidget.Quiet, "Erase personal details", then(func() { ui.EraseMember(s.desk, r.Person.ID, nameOf(r), r.This) })))
+		d.addRare(acts, xwidget.Quiet, "Erase personal details", func() { ui.EraseMember(s.desk, r.Person.ID, nameOf(r), r.This) })
 	}
 	return acts
 }

@@ -20,22 +20,24 @@ import (
 
 // duplicates returns the part of a host's or volunteer's sheet that merges and separates records. It is nil for a user
 // who may do neither.
-func (m *members) duplicates(r marketplace.MemberRow, then func(func()) func()) fyne.CanvasObject {
+func (m *members) duplicates(r marketplace.MemberRow, d *drawer) fyne.CanvasObject {
 	if r.This || !m.s.safeguards() || !m.s.desk.Me().Speaks(r.Person.Org) ||
 		!r.Person.Roles.Has(marketplace.ImportedRoles) && len(r.Duplicates) == 0 {
 		return nil
 	}
 	part := xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Caption, "Duplicate records"))
-	for _, d := range r.Duplicates {
-		name := cmp.Or(d.Name, "Someone")
-		undo := ui.CompactButton(xwidget.Quiet, "Undo merge", then(func() { m.separate(d.Person, name) }))
-		part.Add(xwidget.Row(12, xwidget.Grow(xwidget.NewText(xwidget.Body, "Merged with "+m.recordWords(d.Person, name))), undo))
+	for _, merged := range r.Duplicates {
+		name := cmp.Or(merged.Name, "Someone")
+		undo := ui.CompactButton(xwidget.Quiet, "Undo merge", d.then(func() { m.separate(merged.Person, name) }))
+		part.Add(xwidget.Row(12, xwidget.Grow(xwidget.NewText(xwidget.Body, "Merged with "+m.recordWords(merged.Person, name))), undo))
 	}
-	acts := xwidget.Flow(look.Space8, xwidget.NewButton(xwidget.Secondary, "Merge with a duplicate", then(func() { m.chooseDuplicate(r) })))
+	acts := xwidget.Flow(look.Space8)
+	d.addRare(acts, xwidget.Secondary, "Merge with a duplicate", func() { m.chooseDuplicate(r) })
 	if r.Person.Roles.Has(marketplace.RoleHost) {
-		acts.Add(xwidget.NewButton(xwidget.Secondary, "Check for rooms listed twice", then(func() { m.checkBeds(r.Person.ID, true) })))
+		d.addRare(acts, xwidget.Secondary, "Check for rooms listed twice", func() { m.checkBeds(r.Person.ID, true) })
 	}
 	part.Add(acts)
+	part.Hidden = len(r.Duplicates)+len(acts.Objects) == 0
 	return part
 }
 

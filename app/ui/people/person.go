@@ -33,38 +33,32 @@ func (m *members) open(i int) {
 }
 
 func (m *members) sheet(r marketplace.MemberRow, p standing) {
-	var closing func()
-	then := func(act func()) func() {
-		return func() {
-			closing()
-			act()
-		}
-	}
+	d := &drawer{hasMore: m.s.safeguards() && hostpage.Has(&r, m.s.desk.Me().Roles)}
 	parts := xwidget.VBox(look.Space24, m.about(r))
-	if contact := m.contact(r, then); contact != nil {
+	if contact := m.contact(r, d); contact != nil {
 		parts.Add(contact)
 	}
 	if m.s.safeguards() {
-		parts.Objects = append(parts.Objects, m.s.standingParts(r.Person.ID, nameOf(r), p, then)...)
+		parts.Objects = append(parts.Objects, m.s.standingParts(r.Person.ID, nameOf(r), p, d)...)
 	}
 	acts := xwidget.Flow(look.Space8)
 	if m.s.manages() {
-		acts.Add(xwidget.NewButton(xwidget.Secondary, "Change roles", then(func() { m.change(r) })))
+		d.addRare(acts, xwidget.Secondary, "Change roles", func() { m.change(r) })
 		invite := "Add a computer"
 		if r.This {
 			invite = "Add another computer"
 		} else if len(r.Devices) == 0 {
 			invite = "Invite to Settle"
 		}
-		acts.Add(xwidget.NewButton(xwidget.Secondary, invite, then(func() { m.s.invite(&r) })))
+		d.addRare(acts, xwidget.Secondary, invite, func() { m.s.invite(&r) })
 	}
 	if m.s.mayRecordLeaving(r) {
-		acts.Add(xwidget.NewButton(xwidget.Secondary, leftLabel, then(func() { m.s.left(r) })))
+		d.addRare(acts, xwidget.Secondary, leftLabel, func() { m.s.left(r) })
 	}
 	if len(acts.Objects) > 0 {
 		parts.Add(acts)
 	}
-	parts.Add(m.computers(r, then))
+	parts.Add(m.computers(r, d.then))
 	if !m.s.manages() {
 		words := "If a role is wrong, ask your coordinator or Settle registrar (who manages access) to change it."
 		if r.This {
@@ -72,13 +66,17 @@ func (m *members) sheet(r marketplace.MemberRow, p standing) {
 		}
 		parts.Add(xwidget.NewText(xwidget.Muted, words))
 	}
-	if duplicates := m.duplicates(r, then); duplicates != nil {
+	if duplicates := m.duplicates(r, d); duplicates != nil {
 		parts.Add(duplicates)
 	}
-	if rights := m.s.rights(r, then); len(rights.Objects) > 0 {
+	if rights := m.s.rights(r, d); len(rights.Objects) > 0 {
 		parts.Add(rights)
 	}
-	closing = m.s.desk.Sheet(nameOf(r), parts)
+	if d.hasMore {
+		top := xwidget.Flow(look.Space8, append(d.common, xwidget.NewMoreButton(d.more...))...)
+		parts.Objects = append([]fyne.CanvasObject{top}, parts.Objects...)
+	}
+	d.close = m.s.desk.Sheet(nameOf(r), parts)
 }
 
 // about shows a person's organisation and roles.

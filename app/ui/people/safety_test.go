@@ -106,7 +106,7 @@ func sheetNamed(t *testing.T, d *uitest.Desk, name string) fyne.CanvasObject {
 
 func tap(t *testing.T, o fyne.CanvasObject, label string) {
 	t.Helper()
-	b := uitest.Find(o, func(b *xwidget.Button) bool { return b.Text == label })
+	b := uitest.Button(o, label)
 	if b == nil {
 		t.Fatalf("there is no button %q in:\n%s", label, uitest.Said(o))
 	}
@@ -312,4 +312,16 @@ func TestAHostLeavesAnIncidentForHome(t *testing.T) {
 	d := w.at(t, w.otherHost, w.incident(safety.KindMoney))
 	uitest.Press(t, d, "Home")
 	expect.Equal(t, d.Routes, []ui.Route{ui.To(ui.PageHome)})
+}
+
+func TestAHostsDrawerKeepsRareActionsUnderMore(t *testing.T) {
+	w := newScheme(t)
+	d := w.at(t, w.lead, ui.To(ui.PagePeople).SetID("person", w.host.Person))
+	var shown []string
+	for _, b := range uitest.All[*xwidget.Button](d.Sheets[0].Content) {
+		shown = append(shown, b.Text)
+	}
+	shown = slices.DeleteFunc(shown, func(label string) bool { return label == "Edit contact details" })
+	expect.Equal(t, shown, []string{"Record checks", "Report a problem", "Stop placements", "More"})
+	uitest.Wants(t, d.Sheets[0].Content, "Thank them for offering", "Merge with a duplicate")
 }

@@ -49,23 +49,16 @@ func (s *screen) openChecks(a safety.Approval) {
 
 func (s *screen) showChecks(a safety.Approval, o offered) {
 	s.withStanding(a.Person, func(p standing) {
-		var closing func()
-		then := func(act func()) func() {
-			return func() {
-				closing()
-				act()
-			}
-		}
-		name := cmp.Or(a.Name, "Someone")
+		d, name := &drawer{}, cmp.Or(a.Name, "Someone")
 		parts := xwidget.VBox(look.Space24, labelled("Organisation", s.all.orgs.Name(a.Org)))
-		parts.Objects = append(parts.Objects, s.offeredParts(a.Person, o, then)...)
-		parts.Objects = append(parts.Objects, s.standingParts(a.Person, name, p, then)...)
-		closing = s.desk.Sheet(name, parts)
+		parts.Objects = append(parts.Objects, s.offeredParts(a.Person, o, d.then)...)
+		parts.Objects = append(parts.Objects, s.standingParts(a.Person, name, p, d)...)
+		d.close = s.desk.Sheet(name, parts)
 	})
 }
 
-// standingParts returns the parts of a person's sheet that are about safety. then closes the sheet before an action.
-func (s *screen) standingParts(person marketplace.ID, name string, p standing, then func(func()) func()) (parts []fyne.CanvasObject) {
+// standingParts returns the parts of a person's sheet that are about safety.
+func (s *screen) standingParts(person marketplace.ID, name string, p standing, d *drawer) (parts []fyne.CanvasObject) {
 	if p.stop != nil {
 		parts = append(parts, xwidget.NewBanner(xwidget.BannerError, "Placements are stopped", stoppedBy(p.stop)+" "+notTold(name)))
 	}
@@ -73,22 +66,26 @@ func (s *screen) standingParts(person marketplace.ID, name string, p standing, t
 		parts = append(parts, xwidget.NewBanner(xwidget.BannerWarning, w.Title, w.Detail))
 	}
 	if !p.approval.Person.IsZero() {
-		parts = append(parts, s.checksPart(p, then))
+		parts = append(parts, s.checksPart(p, d))
 	}
 	if person == s.desk.Me().Person {
 		return parts
 	}
-	acts := xwidget.Flow(look.Space8, xwidget.NewButton(xwidget.Secondary, "Report a problem", then(func() { s.report(person) })))
+	acts := xwidget.Flow(look.Space8)
+	d.add(acts, xwidget.Secondary, "Report a problem", func() { s.report(person) })
 	switch {
 	case p.stop == nil:
-		acts.Add(xwidget.NewButton(xwidget.Secondary, "Stop placements", then(func() { safetyforms.Stop(s.desk, person, name, nil) })))
+		d.add(acts, xwidget.Secondary, "Stop placements", func() { safetyforms.Stop(s.desk, person, name, nil) })
 	case p.stop.MayResume:
-		acts.Add(xwidget.NewButton(xwidget.Secondary, "Resume placements", then(func() { askResume(s.desk, s.source, person, name) })))
+		d.add(acts, xwidget.Secondary, "Resume placements", func() { askResume(s.desk, s.source, person, name) })
+	}
+	if d.hasMore {
+		return parts
 	}
 	return append(parts, xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Caption, "If there is a problem"), acts))
 }
 
-func (s *screen) checksPart(p standing, then func(func()) func()) fyne.CanvasObject {
+func (s *screen) checksPart(p standing, d *drawer) fyne.CanvasObject {
 	a := p.approval
 	part := xwidget.VBox(look.Space8, labelled("Approval ("+approvedAs(a)+")", a.Progress()))
 	for _, c := range a.Made {
@@ -103,17 +100,17 @@ func (s *screen) checksPart(p standing, then func(func()) func()) fyne.CanvasObj
 		part.Add(xwidget.NewText(xwidget.Muted, s.whoRecords(a)))
 		return part
 	}
-	acts := xwidget.Flow(look.Space8,
-		xwidget.NewButton(xwidget.Primary, "Record checks", then(func() { s.askChecks([]safety.Approval{a}, p.homes, nil) })))
+	acts := xwidget.Flow(look.Space8)
+	d.add(acts, xwidget.Primary, "Record checks", func() { s.askChecks([]safety.Approval{a}, p.homes, nil) })
 	if len(a.Made) > 0 {
-		acts.Add(xwidget.NewButton(xwidget.Secondary, "Correct a mistake", then(func() { s.removeChecks(p) })))
+		d.addRare(acts, xwidget.Secondary, "Correct a mistake", func() { s.removeChecks(p) })
 	}
 	label, email := "Thank them for offering", goodnews.Email{To: a.Person, Draft: thanks.Offered}
 	if a.State == safety.Approved {
 		label, email.Draft = "Email their approval", thanks.Approved
 	}
 	if a.State != safety.Expired {
-		acts.Add(xwidget.NewButton(xwidget.Secondary, label, then(func() { goodnews.Show(s.desk, s.source, email) })))
+		d.addRare(acts, xwidget.Secondary, label, func() { goodnews.Show(s.desk, s.source, email) })
 	}
 	part.Add(acts)
 	return part

@@ -2,11 +2,14 @@ package myrooms
 
 import (
 	"cmp"
+	"context"
+	"slices"
 	"time"
 
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
@@ -27,6 +30,7 @@ type calendar struct {
 	clear    *xwidget.Button
 	elsewise *xwidget.Text
 	acts     *fyne.Container
+	others   *fyne.Container
 }
 
 func newCalendar(s *roomPage) *calendar {
@@ -49,14 +53,30 @@ func newCalendar(s *roomPage) *calendar {
 	})
 	c.clear = xwidget.NewButton(xwidget.Quiet, "Clear selection", c.clearSelection)
 	c.acts = xwidget.Flow(look.Space8, c.block, c.open, c.clear)
-	c.card = xwidget.NewTitledCard("Calendar", xwidget.VBox(look.Space16, c.days, c.words, c.acts, c.elsewise))
+	c.others = xwidget.VBox(look.Space4)
+	c.card = xwidget.NewTitledCard("Calendar", xwidget.VBox(look.Space16, c.days, c.words, c.acts, c.others, c.elsewise))
 	c.offer()
 	return c
 }
 
+// otherRooms returns the host's other live rooms in the area. A host who is away must block each of them.
+func otherRooms(ctx context.Context, data Data, d *marketplace.RoomDetail) ([]marketplace.RoomRow, error) {
+	host := d.HostPerson()
+	if host.IsZero() {
+		return nil, nil
+	}
+	rooms, err := data.Rooms(ctx, marketplace.RoomFilter{Mine: true, Text: d.Facts.Outcode, State: new(marketplace.RoomLive)})
+	return slices.DeleteFunc(rooms, func(r marketplace.RoomRow) bool { return r.Room == d.ID || cmp.Or(r.Host, r.Owner) != host }), err
+}
+
 // show updates the busy nights.
-func (c *calendar) show(d *marketplace.RoomDetail) {
+func (c *calendar) show(d *marketplace.RoomDetail, others []marketplace.RoomRow) {
 	c.busy = d.Busy
+	c.others.Objects, c.others.Hidden = nil, len(others) == 0
+	c.others.Add(xwidget.NewText(xwidget.Body, "Blocking nights here does not block them in:"))
+	for _, r := range others {
+		c.others.Add(xwidget.Row(0, xwidget.NewLink(r.Title, func() { c.s.desk.Go(ui.ToID(ui.PageMyRooms, r.Room)) })))
+	}
 	words := ""
 	switch {
 	case len(d.Asks) > 0:

@@ -72,6 +72,7 @@ func (s *roomPage) Leave() string {
 // roomData is all that the page shows.
 type roomData struct {
 	d         marketplace.RoomDetail
+	others    []marketplace.RoomRow // of the same host
 	requests  []request
 	orgs      marketplace.OrgNames
 	computers []marketplace.ComputerRow
@@ -81,6 +82,9 @@ type roomData struct {
 func (s *roomPage) load() {
 	ui.Load(s.desk.Work(), &s.read, func(ctx context.Context) (k roomData, err error) {
 		if k.d, err = s.data.RoomDetail(ctx, s.route.ID); err != nil {
+			return k, err
+		}
+		if k.others, err = otherRooms(ctx, s.data, &k.d); err != nil {
 			return k, err
 		}
 		if k.requests, err = readRequests(ctx, s.data, s.route.ID, marketplace.DateOf(s.desk.Now())); err != nil {
@@ -116,7 +120,7 @@ func (s *roomPage) show() {
 	change := xwidget.NewIconButton(xwidget.Secondary, look.IconEdit, "Edit listing", func() { s.desk.Go(ui.ToID(ui.PageListRoom, s.d.ID)) })
 	s.header.SetTitle(s.name(), s.subtitle())
 	s.header.SetActions(change)
-	s.calendar.show(&s.d)
+	s.calendar.show(&s.d, s.others)
 	s.price.show(&s.d)
 	var cards ownpage.Page
 	addRequests(s.desk, &cards, s.requests, s.orgs, false)

@@ -20,6 +20,19 @@ func (a *Agreement) landingLabel() string {
 	return "Arrives"
 }
 
+// besideArrival is the note for a row that already says "Arrives" and a day.
+func (a *Agreement) besideArrival(day marketplace.Date) string {
+	switch {
+	case a.flies() || a.Lands.IsZero():
+		return a.Landing()
+	case a.Lands.Date() != day || len(a.landings()) > 1:
+		return "Expected " + a.landing()
+	case marketplace.MayLackTime(a.Lands):
+		return "Time not known"
+	}
+	return "At " + a.Lands.Time().In(marketplace.London).Format("15:04")
+}
+
 // landings returns one for each guest who is coming straight to the room, or only one if they all travel together.
 func (a *Agreement) landings() []Landing {
 	all := slices.DeleteFunc(slices.Clone(a.Sharers), func(l Landing) bool { return l.At.IsZero() })

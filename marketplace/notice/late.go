@@ -53,7 +53,7 @@ func (a Agreement) DatesScript(dates marketplace.Range, now marketplace.Instant)
 		also = []string{marketplace.FirstNight{On: dates.From, Kept: true}.ForHost()}
 	}
 	s := Script{Opening: "Ask: “" + question + "”"}
-	s.add("Arrives", weekday(a.Lands.Date()), a.Landing())
+	s.add("Arrives", weekday(a.Lands.Date()), a.besideArrival(a.Lands.Date()))
 	s.add("Leaves", weekday(dates.To), "")
 	rows.Trust.Note = ""
 	if rows.NoPayer != (payment.Row{}) {

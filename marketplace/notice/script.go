@@ -23,7 +23,7 @@ func (n *Notice) Script(now marketplace.Instant) Script { return n.script(now, n
 
 // ScriptAfterYes leaves out the terms of a stay, for a host who has agreed to them in the same call.
 func (n *Notice) ScriptAfterYes(now marketplace.Instant) Script {
-	return n.script(now, func(s *Script) { s.add("Arrives", weekday(n.Dates.From), n.Landing()) })
+	return n.script(now, func(s *Script) { s.add("Arrives", weekday(n.Dates.From), n.besideArrival(n.Dates.From)) })
 }
 
 func (n *Notice) script(now marketplace.Instant, addStay func(*Script)) Script {
@@ -130,7 +130,7 @@ func (n *Notice) addStay(s *Script) {
 	rows := n.rows()
 	comesFromLanding := n.Lands.Date() >= n.Dates.From-1 // an earlier one would read as a second arrival date
 	if (n.Stage == Asked || n.Stage == Confirmed) && (comesFromLanding || !n.Moved.IsZero()) {
-		rows.Arrives.Note = n.Landing()
+		rows.Arrives.Note = n.besideArrival(n.Dates.From)
 	}
 	if n.Stage == Asked { // when finance gets it can wait until they have accepted
 		rows.Trust.Note = ""

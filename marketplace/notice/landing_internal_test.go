@@ -1,0 +1,18 @@
+package notice
+
+import (
+	"testing"
+	"time"
+
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace"
+)
+
+func TestACallDoesNotSayArrivesTwice(t *testing.T) {
+	day := marketplace.NewDate(2027, time.June, 7)
+	a := Agreement{Room: marketplace.ID{1}, Lands: marketplace.InstantOf(time.Date(2027, time.June, 7, 13, 10, 0, 0, marketplace.London))}
+	expect.Equal(t, a.besideArrival(day), "At 13:10")
+	expect.Equal(t, a.besideArrival(day-1), "Expected 7 June 2027, 13:10")
+	a.Airport = "LHR"
+	expect.Equal(t, a.besideArrival(day), "Flight lands 7 June 2027, 13:10 (LHR)")
+}

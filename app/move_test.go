@@ -137,3 +137,23 @@ func TestALateMoveShowsTheNightsThatItWillSave(t *testing.T) {
 	answer.OnChanged(xwidget.Option{})
 	uitest.Wants(t, p.window.Canvas().Overlays().Top(), restOfStay.From.Short()+" to "+restOfStay.To.Short())
 }
+
+func TestALeadWhoExtendsPastTheNextHomeIsNotAskedTwice(t *testing.T) {
+	p := newUnrecordedStay(t, buildSettlectl(t))
+	p.do(m.MarkArrived{Booking: p.booking, On: placingNights.From})
+	p.do(m.PlanNextHome{Arrival: p.guest, Home: m.NextHome{State: m.HomeFound, From: placingNights.To}})
+	p.open(ui.ToID(ui.PageBooking, p.booking), fyne.NewSize(1280, 800))
+	p.press("Change or extend")
+	p.idle()
+	dialog := p.window.Canvas().Overlays().Top()
+	uitest.All[*xwidget.DateRangeField](dialog)[0].SetValue(placingNights.From.Time(), (placingNights.To + 14).Time())
+	uitest.All[*xwidget.CheckBox](dialog)[0].Tapped(nil)
+	p.idle()
+	uitest.Wants(t, dialog, "Check that they need the extra nights")
+	p.press("Save change")
+	p.idle()
+	b, err := p.store.BookingDetail(t.Context(), p.booking)
+	expect.NoError(t, err)
+	expect.Equal(t, b.Dates.To, placingNights.To+14)
+	expect.Equal(t, b.Gap.Cause, m.CauseNone)
+}

@@ -48,6 +48,7 @@ type Banner struct {
 	background, bar *Surface
 	glyph           *Glyph
 	title, body     *Text
+	text            *fyne.Container
 	dismiss         *Button
 }
 
@@ -65,13 +66,19 @@ func NewBanner(kind BannerKind, title, message string, actions ...fyne.CanvasObj
 			b.OnDismiss()
 		}
 	})
-	words := Row(12, b.glyph, Grow(VBox(0, b.title, b.body)))
+	b.text = VBox(0, b.title, b.body)
+	words := Row(12, b.glyph, Grow(b.text))
 	for _, a := range append(actions, b.dismiss) {
 		words.Add(a)
 	}
 	b.sync = b.fill
 	b.compose(b, Stack(b.background, Frame(Edges{Left: b.bar}, Inset(12, 12, 12, 16, words))))
 	return b
+}
+
+// AddBelow puts an action under the message, for a banner that is too narrow to have it at the right.
+func (b *Banner) AddBelow(action fyne.CanvasObject) {
+	b.text.Add(Inset(look.Space8, 0, 0, 0, Row(0, action)))
 }
 
 // Set replaces the kind and the text.

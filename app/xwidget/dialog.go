@@ -34,6 +34,8 @@ type Dialog struct {
 	Verbs   []Verb
 	// MaxWidth is how wide the dialog may be.
 	MaxWidth float32
+	// Grows opens the dialog at the top of the window, so that it need not move up when its content gets longer.
+	Grows bool
 
 	background *Surface
 	title      *Text
@@ -227,6 +229,9 @@ func (r *dialogRenderer) Layout(size fyne.Size) {
 	if d.openedIn != size {
 		d.openedIn, d.top = size, (size.Height-h)*2/5
 	}
+	if d.Grows {
+		d.top = edge
+	}
 	x, y := (size.Width-w)/2, max(look.Space8, min(d.top, size.Height-h-edge))
 	setBounds(d.background, x, y, w, h)
 	at := y + edge
@@ -273,43 +278,5 @@ func (l *heightWatcher) Layout(objs []fyne.CanvasObject, size fyne.Size) {
 	l.height = height
 	if !l.d.inLayout && l.d.IsOpen() {
 		l.d.Refresh()
-	}
-}
-
-// verbRow aligns buttons right, the last one outermost. If they do not fit, it stacks them with the last on top.
-type verbRow struct{}
-
-const verbGap float32 = 12
-
-func (*verbRow) MinSize(objs []fyne.CanvasObject) fyne.Size {
-	return fyne.NewSize(minWidth(objs), (&row{gap: verbGap}).heightFor(objs, 1e6))
-}
-
-func (l *verbRow) fits(objs []fyne.CanvasObject, width float32) bool {
-	return (&row{gap: verbGap}).preferredWidth(objs) <= width
-}
-
-func (l *verbRow) heightFor(objs []fyne.CanvasObject, width float32) float32 {
-	if l.fits(objs, width) {
-		return l.MinSize(objs).Height
-	}
-	return (&vbox{gap: verbGap}).heightFor(objs, width)
-}
-
-func (l *verbRow) Layout(objs []fyne.CanvasObject, size fyne.Size) {
-	if l.fits(objs, size.Width) {
-		x := size.Width
-		for _, o := range slices.Backward(objs) {
-			m := o.MinSize()
-			setBounds(o, x-m.Width, 0, m.Width, m.Height)
-			x -= m.Width + verbGap
-		}
-		return
-	}
-	y := float32(0)
-	for _, o := range slices.Backward(objs) {
-		h := o.MinSize().Height
-		setBounds(o, 0, y, size.Width, h)
-		y += h + verbGap
 	}
 }

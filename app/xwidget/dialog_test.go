@@ -326,3 +326,34 @@ func TestADialogsFootStaysInView(t *testing.T) {
 		t.Errorf("the button is at %v in a window that is 500 high", at)
 	}
 }
+
+func TestADialogThatGrowsKeepsItsControlsStill(t *testing.T) {
+	w := show(t, xwidget.NewText(xwidget.Body, "The page"), 900, 700)
+	tick := xwidget.NewCheckBox("Agreed", nil)
+	content := xwidget.VBox(8, tick)
+	d := xwidget.NewDialog("Change", content)
+	d.Grows = true
+	d.ShowIn(w.Canvas())
+	before := fyne.CurrentApp().Driver().AbsolutePositionForObject(tick)
+	for range 40 {
+		content.Add(xwidget.NewText(xwidget.Body, "Another line"))
+	}
+	d.Refresh()
+	if after := fyne.CurrentApp().Driver().AbsolutePositionForObject(tick); after != before {
+		t.Errorf("the box moved from %v to %v", before, after)
+	}
+}
+
+func TestAFormsMainButtonIsAtTheBottomRight(t *testing.T) {
+	save, hidden := xwidget.NewButton(xwidget.Primary, "Save", nil), xwidget.NewButton(xwidget.Secondary, "Add another", nil)
+	cancel := xwidget.NewButton(xwidget.Secondary, "Cancel", nil)
+	hidden.Hide()
+	show(t, xwidget.WithButtons(xwidget.NewText(xwidget.Body, "The form"), xwidget.ButtonRow(save, hidden, cancel)), 900, 700)
+	at := fyne.CurrentApp().Driver().AbsolutePositionForObject(save)
+	if at.X+save.Size().Width < 850 || at.Y+save.Size().Height < 670 {
+		t.Errorf("it is at %v", at)
+	}
+	if gap := save.Position().X - cancel.Position().X - cancel.Size().Width; gap <= 0 || gap > 16 {
+		t.Errorf("Cancel is %v to its left", gap)
+	}
+}

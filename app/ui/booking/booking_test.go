@@ -124,7 +124,9 @@ func TestMovingTakesABookingThatIsAgreed(t *testing.T) {
 	if len(d.Sheets) != 1 {
 		t.Fatal("without another booking, no rooms to ask for are shown")
 	}
-	uitest.Wants(t, d.Sheets[0].Content, "When the host accepts, move the guest to that room.", "“Report a problem”", "the type “Safety”")
+	uitest.Wants(t, d.Sheets[0].Content, "this host could trace the new room")
+	expect.Equal(t, in[*xwidget.Banner](t, d.Sheets[0].Content).Kind, xwidget.BannerWarning)
+	expect.Len(t, uitest.All[*xwidget.Scroll](d.Sheets[0].Content), 0) // the sheet scrolls, clear of its buttons
 
 	f.rows = []marketplace.BookingRow{{Booking: id(9)}, {Booking: id(10), RoomTitle: "Loft room with a desk", State: marketplace.StateConfirmed, Dates: december}}
 	f.rows[1].Dates.From = f.detail.Dates.From - 1

@@ -37,6 +37,7 @@ type correctionForm struct {
 	previews  ui.Latest
 	cautions  []string                   // that outcome shows
 	unchanged marketplace.CorrectBooking // the last that would have saved nothing
+	fitted    bool                       // the booking had no gap when the form opened
 }
 
 // change opens at the dates, which are what usually changes.
@@ -60,6 +61,7 @@ func (s *screen) correct(slips []slip) {
 
 func (s *screen) newCorrection(question string, slips []slip) *correctionForm {
 	f := &correctionForm{screen: s, parts: map[string]slipPart{}, inputs: xwidget.VBox(look.Space16), outcome: xwidget.VBox(look.Space4)}
+	f.fitted = s.b.Gap.Kind == 0
 	var options []xwidget.Option
 	for _, slip := range slips {
 		f.parts[slip.label] = slip.build(f)
@@ -82,6 +84,10 @@ func (f *correctionForm) open(form ui.ActForm) {
 	form.Content, form.Fields = []fyne.CanvasObject{f.wrong.WithKey("slip"), f.inputs, f.outcome}, f.fields
 	form.Cancel, form.Command, form.Done = "Cancel", f.command, f.saved
 	form.Show(f.desk)
+	if dialog, ok := f.desk.Window().Canvas().Overlays().Top().(*xwidget.Dialog); ok {
+		dialog.Grows = true // or the outcome would move the tick box from under the pointer
+		dialog.Refresh()
+	}
 }
 
 // saved says what is still to happen, and opens the booking that has taken this one's place, if there is one.
@@ -94,6 +100,10 @@ func (f *correctionForm) saved(marketplace.Receipt) {
 	}, func(d marketplace.BookingDetail, _ error) {
 		if next := d.Fold.Corrected.ReinstatedAs; !next.IsZero() {
 			f.desk.Go(ui.ToID(ui.PageBooking, next))
+		}
+		wasWarned := f.fitted && len(f.cautions) > 0 && d.Side == marketplace.SideGuest
+		if wasWarned && d.Gap.Cause == marketplace.CauseLeaving { // the lead has just decided that the extra nights are needed
+			f.desk.Act(marketplace.KeepRoom{Booking: f.id}, "", nil)
 		}
 		toast := "Your change has been saved."
 		if d.HasChange {

@@ -13,12 +13,14 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
+	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/measure"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
 )
 
 // The search for other rooms: how many, and how far.
@@ -218,15 +220,30 @@ func (s *screen) offerRooms() {
 		return
 	}
 	s.seek(func(hits []marketplace.RoomHit, err error) {
-		advice := "Request one of the rooms below. " + s.afterRequest() + " The current booking will continue until then."
-		if !s.b.Clearance.Stopped {
-			advice += " If the guest is moving for their safety, first select “Report a problem” about the host. " +
-				"Choose the type “Safety”, or this host could trace the new room."
+		content := xwidget.VBox(look.Space16)
+		switch {
+		case slices.ContainsFunc(hits, isTraceable):
+			content.Add(xwidget.NewBanner(xwidget.BannerWarning, "", marketplace.TraceWarning))
+		case !s.b.Clearance.Stopped:
+			content.Add(s.reportFirst())
 		}
-		if slices.ContainsFunc(hits, isTraceable) {
-			advice = marketplace.TraceWarning
+		if len(s.b.MovedGuests) > 0 { // another trust may have to record the move
+			content.Add(paragraph(s.afterRequest()))
 		}
-		s.closeRooms = s.desk.Sheet("Move to another room", xwidget.NewScroll(xwidget.VBox(look.Space16,
-			paragraph(advice), s.alternatives(hits, err))))
+		content.Add(s.alternatives(hits, err))
+		s.closeRooms = s.desk.Sheet("Move to another room", content)
 	})
+}
+
+// reportFirst warns that Settle only hides the next room from a host who has been reported.
+func (s *screen) reportFirst() fyne.CanvasObject {
+	warning := xwidget.NewBanner(xwidget.BannerWarning, "Is the guest moving for their safety?",
+		"Report a safety problem first, or this host could trace the new room.")
+	if src, ok := s.data.(safety.Source); ok {
+		warning.AddBelow(compact("Report a problem", func() {
+			s.closeRooms()
+			safetyforms.Report(s.desk, src, safety.Report{Booking: s.id, Kind: safety.KindSafety}, nil)
+		}))
+	}
+	return warning
 }

@@ -152,3 +152,12 @@ func TestAnUnhappyHostsAnswersAreNotFolded(t *testing.T) {
 	d.Put(booking.New(d, h, ui.ToID(ui.PageBooking, h.detail.Booking)))
 	uitest.Wants(t, d.Page(), "the stay was going badly.", "Mark as followed up")
 }
+
+func TestTheWarningAboutTracingOpensASafetyReport(t *testing.T) {
+	h := newHosted(t, staying(m.SideGuest))
+	d := h.open(t, h.lead, "")
+	uitest.Press(t, d, "Move to another room")
+	uitest.Button(d.Sheets[0].Content, "Report a problem").Tapped(nil)
+	expect.Equal(t, d.Sheets[0].Closed, true)
+	expect.Equal(t, in[*xwidget.Select](t, dialog(t, d, "Report a problem").Content).Value(), string(safety.KindSafety))
+}

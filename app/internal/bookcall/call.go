@@ -139,14 +139,12 @@ func (c *call) heading(before ...fyne.CanvasObject) fyne.CanvasObject {
 	return xwidget.Row(look.Space8, append(before, xwidget.Grow(xwidget.NewText(xwidget.Muted, c.about)), view)...)
 }
 
-func answers(buttons ...fyne.CanvasObject) fyne.CanvasObject {
-	return xwidget.Flow(look.Space8, buttons...)
+// otherWays goes above the answers, and ends with the button that closes the dialog.
+func (c *call) otherWays(leave string, others ...fyne.CanvasObject) fyne.CanvasObject {
+	return xwidget.Row(look.Space8, xwidget.Grow(xwidget.Flow(look.Space8, others...)), c.closeButton(leave))
 }
 
-// lastRow ends with the button that closes the dialog.
-func (c *call) lastRow(leave string, others ...fyne.CanvasObject) fyne.CanvasObject {
-	return xwidget.Row(look.Space8, xwidget.Grow(xwidget.Flow(look.Space8, others...)), quiet(leave, func() { c.close() }))
-}
+func (c *call) closeButton(label string) *xwidget.Button { return quiet(label, func() { c.close() }) }
 
 func quiet(label string, do func()) *xwidget.Button {
 	return ui.CompactButton(xwidget.Quiet, label, do)

@@ -75,7 +75,7 @@ func (c *datesCall) show() {
 	if len(c.Choices) == 0 {
 		find.Kind = xwidget.Primary
 		parts = append(parts, xwidget.NewText(xwidget.Body, "This room is not available for the new dates. The booking has not changed."))
-		c.present(title, xwidget.Foot(c.lastRow("Later", find, other), c.nextDriver()), parts...)
+		c.present(title, xwidget.Foot(xwidget.ButtonRow(find, other, c.closeButton("Later")), c.nextDriver()), parts...)
 		return
 	}
 	yes := xwidget.NewButton(xwidget.Primary, "They said yes", c.agree)
@@ -89,7 +89,7 @@ func (c *datesCall) show() {
 		yes.OnTapped, no.Hidden, missed.Hidden = c.ask, true, true
 	}
 	find.Hidden, ask.Hidden = !c.refused, !c.MayAnswer || !canEmail(c.Host) && !c.Host.UsesSettle
-	buttons := xwidget.Foot(c.problem, answers(yes, no, missed), c.lastRow("Later", ask, other, find), c.nextDriver())
+	buttons := xwidget.Foot(c.problem, c.otherWays("Later", ask, other, find), xwidget.ButtonRow(yes, no, missed), c.nextDriver())
 	c.present(title, buttons, append(parts, c.choices(yes), c.script)...)
 }
 

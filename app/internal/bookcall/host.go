@@ -48,7 +48,7 @@ func (h *hostCall) open() {
 	})
 	no := xwidget.NewButton(xwidget.Secondary, SaidNo, h.decline)
 	missed := xwidget.NewButton(xwidget.Secondary, NoAnswer, h.missed)
-	buttons := xwidget.Foot(h.problem, answers(h.yes, no, missed), h.lastRow("Cancel", h.askFirst, h.email))
+	buttons := xwidget.Foot(h.problem, h.otherWays("Cancel", h.askFirst, h.email), xwidget.ButtonRow(h.yes, no, missed))
 	h.present(phoneTitle(h.s.host), buttons, xwidget.Row(look.Space8, xwidget.Grow(h.subtitle), change), h.details, h.script)
 }
 
@@ -84,7 +84,7 @@ func (h *hostCall) showTerms(q phonecall.Question) {
 	q.Notice.OnlyRoom = true // the subtitle names it
 	h.showQuestion(&q.Notice, q.Cautions)
 	if h.form.isShortNotice() {
-		h.script.Add(xwidget.NewBanner(xwidget.BannerInfo, "", h.s.usualNotice()+" Check that they can be ready sooner."))
+		h.script.Add(xwidget.NewText(xwidget.Body, h.s.usualNotice()+" Check that they can be ready sooner."))
 	}
 	if q.Wait != "" {
 		h.script.Add(xwidget.NewBanner(xwidget.BannerInfo, "", q.Wait))

@@ -41,7 +41,7 @@ func (c *call) showResult(read func(context.Context) (phonecall.Result, error)) 
 
 func (c *call) showOutcome(tone look.Tone, tag, words string) {
 	done := xwidget.NewButton(xwidget.Primary, "Done", c.finish)
-	c.present("You have recorded that "+c.who+" said yes", xwidget.Foot(answers(done)),
+	c.present("You have recorded that "+c.who+" said yes", xwidget.Foot(xwidget.ButtonRow(done)),
 		c.heading(xwidget.NewTag(tone, tag)), xwidget.NewText(xwidget.Body, words))
 }
 
@@ -59,7 +59,7 @@ func (c *call) showDetails(n *notice.Notice) {
 	}
 	email.Hidden = !canEmail(n.Agreement)
 	c.script = xwidget.VBox(look.Space8, Script(n.ScriptAfterYes(c.now())))
-	buttons := xwidget.Foot(c.problem, c.lastRow("Later", told, email), c.nextForGuest())
+	buttons := xwidget.Foot(c.problem, xwidget.ButtonRow(told, email, c.closeButton("Later")), c.nextForGuest())
 	c.present("Tell "+givenName(n.Name, c.who)+" who is coming", buttons, c.heading(xwidget.NewTag(look.Success, "Booked")), c.script)
 }
 

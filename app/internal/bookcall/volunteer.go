@@ -55,7 +55,7 @@ func (c *call) askVolunteer(n *notice.Notice, cautions caution.List) {
 	missed := xwidget.NewButton(xwidget.Secondary, NoAnswer, func() { c.noAnswer(n.ID) })
 	email := quiet(EmailInstead, func() { c.emailInstead(n.ID) })
 	email.Hidden = !canEmail(n.Agreement)
-	c.present(phoneTitle(n.Agreement), xwidget.Foot(c.problem, answers(yes, no, missed), c.lastRow("Later", email)), c.heading(), c.script)
+	c.present(phoneTitle(n.Agreement), xwidget.Foot(c.problem, c.otherWays("Later", email), xwidget.ButtonRow(yes, no, missed)), c.heading(), c.script)
 }
 
 func onlyRequested(err error) error {

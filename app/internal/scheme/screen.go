@@ -61,7 +61,7 @@ type screen struct {
 	route      ui.Route
 	latest     ui.Latest
 	form       *form // nil until the details have been read
-	header     *xwidget.PageHeader
+	save       *xwidget.Button
 	body, page *fyne.Container
 }
 
@@ -72,9 +72,11 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 
 // Content builds the page and begins to load it.
 func (s *screen) Content() fyne.CanvasObject {
-	s.header = xwidget.NewPageHeader("Scheme details", "For your hosts and guests. You can finish this later.")
+	header := xwidget.NewPageHeader("Scheme details", "For your hosts and guests. You can finish this later.")
 	s.body = xwidget.VBox(look.PageGap, xwidget.NewText(xwidget.Muted, "Loading…"))
-	s.page = xwidget.NewPage(s.header, s.body)
+	s.save = xwidget.NewButton(xwidget.Primary, "Save details", func() { s.form.save() })
+	s.save.Hidden = true
+	s.page = xwidget.WithButtons(xwidget.NewPage(header, s.body), xwidget.ButtonRow(s.save))
 	s.load()
 	return s.page
 }
@@ -96,7 +98,7 @@ func (s *screen) load() {
 			s.form = newForm(s.desk, d)
 			s.form.goesBack = s.route.Get("then") == "back"
 			s.body.Objects = []fyne.CanvasObject{s.form.content}
-			s.header.SetActions(xwidget.NewButton(xwidget.Primary, "Save details", s.form.save))
+			s.save.Show()
 			defer s.Shown()
 		case err == nil: // what has been typed stays
 			s.form.refill(d)

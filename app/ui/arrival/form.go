@@ -83,18 +83,17 @@ func (s *screen) editWith(d marketplace.ArrivalDetail, reported *marketplace.Arr
 	f.summary = xwidget.NewErrorSummary(f.checked...)
 	s.form = f
 	header := xwidget.NewPageHeader(title, "Your trust’s leads and the coordinators can see these details. "+
-		"Hosts and volunteers get some of them.", f.buttons(verb)...)
+		"Hosts and volunteers get some of them.")
 	body := xwidget.VBox(look.PageGap, f.summary, fields)
-	s.put(xwidget.NewForm(f.save, xwidget.NewPage(xwidget.FormColumn(formWidth, header), xwidget.FormColumn(formWidth, body))))
+	page := xwidget.NewPage(xwidget.FormColumn(formWidth, header), xwidget.FormColumn(formWidth, body))
+	s.put(xwidget.NewForm(f.save, xwidget.WithButtons(page, f.buttons(verb))))
 	s.Shown()
 }
 
-func (f *form) buttons(verb string) []fyne.CanvasObject {
-	all := []fyne.CanvasObject{xwidget.NewButton(xwidget.Secondary, "Cancel", f.cancel)}
-	if f.id.IsZero() {
-		all = append(all, xwidget.NewButton(xwidget.Secondary, "Save and add another", func() { f.saveThen(f.addAnother) }))
-	}
-	return append(all, xwidget.NewButton(xwidget.Primary, verb, f.save))
+func (f *form) buttons(verb string) fyne.CanvasObject {
+	another := xwidget.NewButton(xwidget.Secondary, "Save and add another", func() { f.saveThen(f.addAnother) })
+	another.Hidden = !f.id.IsZero()
+	return xwidget.ButtonRow(xwidget.NewButton(xwidget.Primary, verb, f.save), another, xwidget.NewButton(xwidget.Secondary, "Cancel", f.cancel))
 }
 
 // Shown focuses the form's first field, or the main action if the page has loaded already.

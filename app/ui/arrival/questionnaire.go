@@ -124,13 +124,14 @@ func (s *screen) askQuestions() {
 		q.text(marketplace.FieldWorries, "Is anything worrying you?", xwidget.NewTextArea(3, marketplace.MaxProse)), called)
 	all := xwidget.VBox(look.Space16, xwidget.Columns(2, 320, look.Space32, practical, personal), xwidget.NewField("What would you like help with?", "", q.help))
 	s.questions = q
-	s.put(xwidget.NewPage(
+	page := xwidget.NewPage(
 		xwidget.NewPageHeader("Questions for "+name(s.detail),
 			strings.TrimPrefix(s.detail.Phone+" · All questions are optional. Answers about their worries, their reasons "+
 				"for coming and who is coming with them are private. Only their trust’s leads and the person giving "+
 				"pastoral support can see these answers. Coordinators can see the other answers. "+
-				"Volunteers can see how and when to contact them.", " · "),
-			xwidget.NewButton(xwidget.Secondary, "Cancel", func() { s.askToDiscard(leave) }), xwidget.NewButton(xwidget.Primary, "Save answers", save)),
-		xwidget.NewForm(save, xwidget.VBox(look.Space16, wrong, xwidget.NewCard(all)))))
+				"Volunteers can see how and when to contact them.", " · ")),
+		xwidget.NewForm(save, xwidget.VBox(look.Space16, wrong, xwidget.NewCard(all))))
+	cancel := xwidget.NewButton(xwidget.Secondary, "Cancel", func() { s.askToDiscard(leave) })
+	s.put(xwidget.WithButtons(page, xwidget.ButtonRow(xwidget.NewButton(xwidget.Primary, "Save answers", save), cancel)))
 	first.Focus()
 }

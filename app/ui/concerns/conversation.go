@@ -46,7 +46,7 @@ func (s *screen) showConcern(in *speakup.Inbox, first speakup.Concern) {
 		title, back = "Your concern", s.leaveButton("Finish and clear this page", s.finish)
 	}
 	s.showView(v, xwidget.NewPageHeader(title, clears, back), c.banners, withAside(
-		column(xwidget.NewCard(c.messages), xwidget.NewCard(column(c.reply, buttons(send, c.closeButton)))),
+		column(xwidget.NewCard(c.messages), xwidget.NewCard(column(c.reply, xwidget.ButtonRow(send, c.closeButton)))),
 		column(xwidget.NewTitledCard("About this concern", c.about), c.handOver)))
 }
 
@@ -164,7 +164,7 @@ func (c *conversation) offerHandOver(addable []marketplace.Guardian) {
 	if !c.in.IsWriter() {
 		field.Label, field.Hint = "Hand over to another guardian", "Another guardian can only read this concern if the person who raised it agrees."
 	}
-	c.handOver.Add(xwidget.NewCard(column(field, buttons(xwidget.NewButton(xwidget.Secondary, "Continue", func() {
+	c.handOver.Add(xwidget.NewCard(column(field, xwidget.ButtonRow(xwidget.NewButton(xwidget.Secondary, "Continue", func() {
 		if choice.Selected < 0 {
 			field.SetError("Select a guardian.")
 			return

@@ -239,8 +239,6 @@ func paragraph(text string) *xwidget.Text { return xwidget.NewText(xwidget.Body,
 
 func column(parts ...fyne.CanvasObject) *fyne.Container { return xwidget.VBox(look.Space16, parts...) }
 
-func buttons(all ...fyne.CanvasObject) *fyne.Container { return xwidget.Flow(look.Space8, all...) }
-
 func withAside(main, aside fyne.CanvasObject) fyne.CanvasObject {
 	return xwidget.MainAside(420, 380, look.Space16, main, aside)
 }

@@ -38,7 +38,7 @@ func (s *screen) guardianCards() fyne.CanvasObject {
 			others = append(others, s.guardianRow(g))
 		}
 	}
-	actions := buttons()
+	actions := xwidget.Flow(look.Space8)
 	if local == nil {
 		local = append(local, paragraph(speakup.NoGuardian))
 		if s.desk.Me().Roles.Has(marketplace.RoleRegistrar) {

@@ -83,7 +83,7 @@ func (s *screen) showForm() {
 	s.showView(v, xwidget.NewPageHeader("Write to a guardian", noTrace, s.leaveButton("Cancel", s.showStart)), emergency(),
 		xwidget.Columns(2, 360, look.Space16,
 			xwidget.NewTitledCard("Who can read your concern", about),
-			xwidget.NewCard(column(field, named, buttons(send)))))
+			xwidget.NewCard(column(field, named, xwidget.ButtonRow(send)))))
 }
 
 func (s *screen) deliveryBanner(entry marketplace.Ref) fyne.CanvasObject {
@@ -106,7 +106,7 @@ func (s *screen) showCode(raised speakup.Raised, to []marketplace.Guardian) {
 			paragraph("Only "+speakup.Names(to)+" can read your concern. You will not get a notification. "+
 				"To check for a reply, open Speak up and enter your code."),
 			xwidget.NewText(xwidget.Strong, speakup.IfNoReply(due, to)))),
-		buttons(xwidget.NewButton(xwidget.Primary, "I have written down my code", s.finish),
+		xwidget.ButtonRow(xwidget.NewButton(xwidget.Primary, "I have written down my code", s.finish),
 			s.leaveButton("Add another message", func() { s.showCodeEntry(raised.Code) })))
 }
 
@@ -127,7 +127,7 @@ func (s *screen) showCodeEntry(known string) {
 	}
 	code.OnSubmitted = func(string) { open() }
 	s.showView(&view{private: true}, xwidget.NewPageHeader("Read replies", noTrace, s.leaveButton("Cancel", s.showStart)),
-		xwidget.FormColumn(640, xwidget.NewCard(column(field, buttons(xwidget.NewButton(xwidget.Primary, "Open my concern", open))))))
+		xwidget.FormColumn(640, xwidget.NewCard(column(field, xwidget.ButtonRow(xwidget.NewButton(xwidget.Primary, "Open my concern", open))))))
 	if field.Focus(); known != "" {
 		code.SetText(known)
 		open()

@@ -39,7 +39,7 @@ func (p *page) another() {
 			xwidget.Row(0, xwidget.NewIconButton(xwidget.Secondary, look.IconCopy, "Copy a message to send", copyMessage)), copied))),
 		xwidget.NewTitledCard("2. Join with the invitation", xwidget.VBox(look.Space16,
 			xwidget.NewText(xwidget.Body, "Guests’ names and messages will appear once a recruitment lead’s computer has connected."),
-			xwidget.Row(look.Space16, xwidget.NewButton(xwidget.Primary, "I have my invitation", p.join),
+			xwidget.ButtonRow(xwidget.NewButton(xwidget.Primary, "I have my invitation", p.join),
 				xwidget.NewButton(xwidget.Secondary, "Back", p.start)))))
 	p.window.Canvas().Focus(name.FocusTarget())
 }

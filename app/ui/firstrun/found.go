@@ -66,7 +66,7 @@ func (p *page) found() {
 		summary,
 		xwidget.NewCard(xwidget.VBox(look.Space24, f.systemField, f.personField, f.org.orgField, f.org.nameField, f.org.postcodeField, f.org.boardField,
 			xwidget.NewField("What will you use the system for?", "", f.kind), f.more)),
-		xwidget.Row(look.Space16, xwidget.NewButton(xwidget.Primary, "Set up the system", submit), xwidget.NewButton(xwidget.Secondary, "Back", p.start)))))
+		xwidget.ButtonRow(xwidget.NewButton(xwidget.Primary, "Set up the system", submit), xwidget.NewButton(xwidget.Secondary, "Back", p.start)))))
 	p.window.Canvas().Focus(f.system.FocusTarget())
 }
 

@@ -62,7 +62,7 @@ func (p *page) joinWith(typed, problem, inFile string) {
 		xwidget.NewText(xwidget.Muted, "Use the invitation file or code that you were sent. If you recruit or support colleagues from overseas, "+
 			"ask the team that runs Settle at your trust for one. The invitation is only for you and can only be used once."),
 		xwidget.NewTitledCard("If you have a file", file),
-		xwidget.NewTitledCard("If you have a code", xwidget.NewForm(goOn, xwidget.VBox(look.Space16, field, xwidget.Row(0, xwidget.NewButton(xwidget.Primary, "Continue", goOn))))),
+		xwidget.NewTitledCard("If you have a code", xwidget.NewForm(goOn, xwidget.VBox(look.Space16, field, xwidget.ButtonRow(xwidget.NewButton(xwidget.Primary, "Continue", goOn))))),
 		xwidget.Flow(look.Space16, xwidget.NewButton(xwidget.Secondary, "Back", p.start), p.offerInstead()))
 	p.window.Canvas().Focus(code.FocusTarget())
 }
@@ -141,7 +141,7 @@ func (p *page) invited(i Invitation) {
 			"system is not real. The system is always labelled “Practice”."))
 	}
 	join := xwidget.NewButton(xwidget.Primary, "Join", func() { p.accept(i) })
-	parts = append(parts, xwidget.Row(look.Space16, join, xwidget.NewButton(xwidget.Secondary, "Back", p.join)))
+	parts = append(parts, xwidget.ButtonRow(join, xwidget.NewButton(xwidget.Secondary, "Back", p.join)))
 	p.put(look.ReadableWidth, parts...)
 	p.showsInvitation = true
 	p.window.Canvas().Focus(join)

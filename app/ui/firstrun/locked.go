@@ -43,9 +43,9 @@ func (p *page) locked(err error, task string, goOn func()) {
 	}
 	pass.OnSubmitted = func(string) { unlock() }
 	pass.Refresh()
-	acts := xwidget.Row(look.Space16, xwidget.NewButton(xwidget.Primary, "Unlock", unlock))
+	acts := xwidget.ButtonRow(xwidget.NewButton(xwidget.Primary, "Unlock", unlock))
 	if task != "" { // unlocking will do more than open Settle
-		acts = xwidget.Row(look.Space16, xwidget.NewButton(xwidget.Primary, "Unlock and continue", unlock),
+		acts = xwidget.ButtonRow(xwidget.NewButton(xwidget.Primary, "Unlock and continue", unlock),
 			xwidget.NewButton(xwidget.Secondary, "Cancel", p.start))
 	}
 	p.put(look.ReadableWidth,
@@ -81,7 +81,7 @@ func (p *page) newPassphrase(mayCancel bool, goOn func()) {
 	}
 	again.OnSubmitted = func(string) { submit() }
 	again.Refresh()
-	acts := xwidget.Row(look.Space16, xwidget.NewButton(xwidget.Primary, "Set passphrase", submit))
+	acts := xwidget.ButtonRow(xwidget.NewButton(xwidget.Primary, "Set passphrase", submit))
 	if mayCancel {
 		acts.Add(xwidget.NewButton(xwidget.Secondary, "Cancel", p.start))
 	}

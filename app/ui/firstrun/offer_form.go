@@ -110,7 +110,7 @@ func (o *offer) ask() {
 		xwidget.Columns(2, 380, look.PageGap,
 			card("About you", at["name"], at["trust"], xwidget.Columns(2, 200, look.Space16, at["email"], at["phone"]), at["help"]),
 			card("Your home", at["postcode"], f.roomPart)),
-		xwidget.Row(look.Space16, xwidget.NewButton(xwidget.Primary, "Write the email", submit),
+		xwidget.ButtonRow(xwidget.NewButton(xwidget.Primary, "Write the email", submit),
 			xwidget.NewButton(xwidget.Secondary, "Back", o.introduce)))))
 	o.p.window.Canvas().Focus(f.name.FocusTarget())
 }

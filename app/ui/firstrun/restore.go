@@ -38,7 +38,7 @@ func (p *page) restore() {
 				"computer or have forgotten your passphrase. On a new computer, the data is read-only without it.", recovery),
 				xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Select recovery file", func() { p.pick(recovery) }))),
 			xwidget.NewField("Recovery file passphrase", "Leave this blank if you did not set one", pass))),
-		xwidget.Row(look.Space16, xwidget.NewButton(xwidget.Primary, "Restore", submit), xwidget.NewButton(xwidget.Secondary, "Back", p.start)))))
+		xwidget.ButtonRow(xwidget.NewButton(xwidget.Primary, "Restore", submit), xwidget.NewButton(xwidget.Secondary, "Back", p.start)))))
 	p.window.Canvas().Focus(file.FocusTarget())
 }
 

@@ -64,6 +64,6 @@ func (p *page) startAgain(r Restarter) {
 		xwidget.NewText(xwidget.Body, "First ask your Settle registrar (who manages access) to remove this computer and invite you again. "+
 			"The work that you have shared will come back from other computers. You will need to enter any other work again."),
 		xwidget.NewText(xwidget.Body, "Settle will move your locked data to another folder. Nothing will be deleted."),
-		xwidget.Row(look.Space16, xwidget.NewButton(xwidget.Primary, "Start again", move), back))
+		xwidget.ButtonRow(xwidget.NewButton(xwidget.Primary, "Start again", move), back))
 	p.window.Canvas().Focus(back)
 }

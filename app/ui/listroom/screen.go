@@ -84,9 +84,7 @@ func (s *screen) Content() fyne.CanvasObject {
 	// Enter must not publish a room that was paused.
 	form := xwidget.NewForm(func() { s.save(s.room == nil && s.publishes()) }, xwidget.CentreColumn(look.PageWidest, s.body))
 	s.scroll = xwidget.NewScroll(xwidget.Inset(0, m, look.Space8, m, form))
-	buttons := xwidget.Flow(look.Space16, s.main, s.another, s.other)
-	foot := xwidget.Inset(look.Space8, m, look.Space16, m, xwidget.CentreColumn(look.PageWidest, buttons))
-	s.page = xwidget.Frame(xwidget.Edges{Bottom: foot}, xwidget.NewPageAround(s.header, s.scroll))
+	s.page = xwidget.WithButtons(xwidget.NewPageAround(s.header, s.scroll), xwidget.ButtonRow(s.main, s.another, s.other))
 	s.load()
 	return s.page
 }
@@ -192,19 +190,10 @@ func (s *screen) begin(k pageData) {
 		return
 	}
 	s.a = answers{Guests: 1}
-	switch {
-	case s.room != nil:
+	if s.room != nil {
 		s.open(s.room.ID)
 		s.a = s.storedAnswers()
 		s.header.SetTitle(s.title(), s.subtitle())
-	case s.leads():
-		title := "Offer a room"
-		if s.route.Get("whose") == "new" { // as its button says
-			title = "Add a room"
-		}
-		s.header.SetTitle(title, "A host does not need a computer. You can add safety checks and other details later.")
-	default:
-		s.header.SetTitle("Offer a room", "You decide which guests to accept. You can add safety checks and other details later.")
 	}
 	s.steps = []step{newHostStep(s), newHomeStep(s), newLivingStep(s), newSafetyStep(s), newRoomStep(s), newRulesStep(s), newPhotosStep(s)}
 	for _, st := range s.steps {
@@ -259,6 +248,18 @@ func (s *screen) title() string {
 	return "Edit “" + marketplace.RoomName(s.room.Title, s.room.HostName) + "”"
 }
 
+// headNewRoom follows whose room it is, because only a host's own offer has a second step.
+func (s *screen) headNewRoom() {
+	title, line := "Offer a room", "A host does not need a computer. You can add safety checks and other details later."
+	if s.route.Get("whose") == "new" { // as its button says
+		title = "Add a room"
+	}
+	if s.a.inOwnHome() {
+		line = "Step 1 of 2. Next, you add safety checks and publish. You decide which guests to accept."
+	}
+	s.header.SetTitle(title, line)
+}
+
 // subtitle describes the state of the room being changed.
 func (s *screen) subtitle() string {
 	d := s.room
@@ -268,7 +269,7 @@ func (s *screen) subtitle() string {
 	case s.listedForMe():
 		return "Your trust added “" + d.Title + "” for you. Once you save, you manage it and answer requests yourself."
 	case s.unfinished():
-		return d.Title + ". " + roomoffer.Availability(&d.Room, s.today())
+		return "Step 2 of 2. " + d.Title + ". " + roomoffer.Availability(&d.Room, s.today())
 	case d.Facts.Pending:
 		return "Complete the safety checks and permission before a guest travels."
 	case d.StateNow == marketplace.RoomLive:

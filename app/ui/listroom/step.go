@@ -161,6 +161,9 @@ func (s *screen) arrange() {
 	for _, st := range s.steps {
 		st.arrange(&s.a)
 	}
+	if s.room == nil {
+		s.headNewRoom()
+	}
 	s.nameButtons()
 	s.page.Refresh()
 }

@@ -70,9 +70,9 @@ func (s *screen) edit(d *marketplace.OfferDetail) {
 	f.fill()
 	questions := xwidget.VBox(look.Space16, first, f.airports.box,
 		xwidget.Columns(2, 280, look.Space16, xwidget.VBox(look.Space16, f.fSeats, f.fCapacity, f.fTitle), f.fNote), f.contactBox, f.folds())
-	header := xwidget.NewPageHeader(title, line,
-		xwidget.NewButton(xwidget.Secondary, "Cancel", f.cancel), xwidget.NewButton(xwidget.Primary, verb, f.save))
-	f.page = xwidget.NewPage(header, xwidget.NewForm(f.save, xwidget.VBox(look.Space16, f.summary, xwidget.NewCard(questions))))
+	body := xwidget.NewForm(f.save, xwidget.VBox(look.Space16, f.summary, xwidget.NewCard(questions)))
+	buttons := xwidget.ButtonRow(xwidget.NewButton(xwidget.Primary, verb, f.save), xwidget.NewButton(xwidget.Secondary, "Cancel", f.cancel))
+	f.page = xwidget.WithButtons(xwidget.NewPage(xwidget.NewPageHeader(title, line), body), buttons)
 	s.put(f.page)
 	s.Shown()
 	if d == nil {

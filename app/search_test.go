@@ -30,6 +30,7 @@ var searches = map[marketplace.Roles]map[string]string{
 		"Arrange an airport pickup":            "airport pick up; book a taxi",
 		"Send an arrival pack":                 "resend the welcome pack",
 		"Approve a host or volunteer":          "DBS check; approve host",
+		"Let any colleague ask for support":    "support page; existing staff",
 		"Reserve rooms":                        "reserve rooms",
 		"Gas, alarms and electrical checks":    "electrical checks",
 		"Directory":                            "open the directory; Directory",

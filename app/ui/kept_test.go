@@ -25,6 +25,7 @@ type keepable struct {
 func (p keepable) Resumed() { p.b.page = p.page }
 
 func (p keepable) Content() fyne.CanvasObject {
+	p.built()
 	return xwidget.NewPage(xwidget.NewPageHeader("Page "+string(p.route.Page), ""), p.search)
 }
 

@@ -116,5 +116,5 @@ func (s *Shell) helpAt(r Route) []HelpSection {
 
 // explain says what to do, and offers the page. It does not go there yet, because the right record may be open already.
 func (s *Shell) explain(title, steps string, start menuItem) {
-	xwidget.NewQuestion(title, steps, xwidget.Primary, "Go to "+start.label, "Close", s.goes(start.route)).ShowIn(s.over.canvas())
+	s.Ask(Question{Title: title, Body: steps, Verb: "Go to " + start.label, Keep: "Close"}, s.goes(start.route))
 }

@@ -24,8 +24,8 @@ type Form struct {
 	Done        func(marketplace.Receipt)
 }
 
-// Show opens the dialog.
-func (f Form) Show(desk ui.Desk) {
+// Open shows the dialog.
+func (f Form) Open(desk ui.Desk) {
 	record := f.Record
 	record.Org = cmp.Or(record.Org, desk.Me().Org)
 	texts := map[*string]*xwidget.TextField{}

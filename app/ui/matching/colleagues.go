@@ -29,7 +29,7 @@ type colleagues struct {
 
 // Content implements [ui.Screen].
 func (s *colleagues) Content() fyne.CanvasObject {
-	add := func() { colleagueform.Form{}.Show(s.desk) }
+	add := func() { colleagueform.Form{}.Open(s.desk) }
 	s.header = xwidget.NewPageHeader("Colleagues", "International colleagues who already live in the UK and would like support.",
 		supportform.Before(s.desk, s.data, xwidget.NewIconButton(xwidget.Primary, look.IconPlus, "Add a colleague", add))...)
 	s.search = xwidget.NewSearchField("Search by name, workplace or volunteer")
@@ -91,7 +91,7 @@ func (s *colleagues) open(c match.Colleague) {
 	}
 	add(button, "Find a mentor", s.goes(ui.FindVolunteer(match.Need{Arrival: c.Colleague, Kind: marketplace.OfferMentor})))
 	add(button, "Find a career coach", s.goes(ui.FindVolunteer(match.Need{Arrival: c.Colleague, Kind: marketplace.OfferCoach})))
-	add(quietButton, "Edit details", func() { colleagueform.Form{Record: c.RecordColleague, Title: c.Name}.Show(s.desk) })
+	add(quietButton, "Edit details", func() { colleagueform.Form{Record: c.RecordColleague, Title: c.Name}.Open(s.desk) })
 	if src, ok := s.data.(held.Source); ok {
 		add(quietButton, "Save a copy of their data", func() { ui.SaveHeld(s.desk, src, c.Colleague) })
 	}

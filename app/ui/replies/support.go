@@ -47,7 +47,7 @@ func (p *Panel) addColleague(it reply.Item) {
 			p.findVolunteer(request)
 		}
 	}
-	form.Show(p.desk)
+	form.Open(p.desk)
 }
 
 func (p *Panel) findVolunteer(r reply.SupportRequest) {

@@ -53,7 +53,7 @@ func TestTheDemoSaysTheSameOfEachPersonEverywhere(t *testing.T) {
 	t.Run("Home and Gaps count the same beds", func(t *testing.T) {
 		uitest.Wants(t, desk.open(ui.To(ui.PageHome)), "Miriam Lungu needs to move", "Rosalie Tan arrives on Saturday 28 November and has no bed",
 			"Nadia Rahman arrives on Saturday 12 December and has no bed", "Elena Petrova arrives on Saturday 12 December and has no bed")
-		uitest.Wants(t, desk.open(ui.To(ui.PageArrivals).Set("show", "gaps").Set("org", roster.Supported)), "3 need a bed.")
+		uitest.Wants(t, desk.open(ui.To(ui.PageArrivals).Set("show", "gaps").Set("org", roster.Supported)), "3 need a bed within 5 weeks")
 	})
 }
 

@@ -60,6 +60,9 @@ func (c *backupCmd) setUp(e *env, s *sqlite.Store) error {
 			return err
 		}
 		e.warnOfSyncedRecovery(out.Recovery)
+		if plan.Folder != "" {
+			e.warn(location.RecoveryWarning(plan.Folder))
+		}
 	}
 	err = e.answer(out, func(p *paper) {
 		if c.Folder != "" {

@@ -228,3 +228,20 @@ func TestAFolderThatBecomesSyncedGetsFewerBackups(t *testing.T) {
 	l.after(backupplan.Every)
 	expect.Len(t, l.files(), 1, "a lost backup is replaced at once")
 }
+
+func TestBackupsBesideTheRecoveryFileAreMadeWithAWarning(t *testing.T) {
+	for _, place := range []string{"", "work", "work/" + backupplan.Subfolder, "work/" + backupplan.Subfolder + "/keys"} {
+		l := newLaptop(t)
+		file := filepath.Join(l.drive, place, sqlite.RecoveryName)
+		l.drive = filepath.Join(l.drive, "work")
+		expect.NoError(t, os.MkdirAll(filepath.Join(l.drive, backupplan.Subfolder, "keys"), 0o700))
+		expect.NoError(t, os.WriteFile(file, nil, 0o600))
+		l.use()
+		expect.Contains(t, l.plan().Problem, "The recovery file is in "+filepath.Dir(file)+",", place)
+		l.work()
+		expect.Contains(t, l.after(day), "could read everything", place)
+		expect.Len(t, l.plan().Files, 2, place)
+		expect.NoError(t, os.Remove(file))
+		expect.Equal(t, l.after(backupplan.Every), "", place)
+	}
+}

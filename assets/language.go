@@ -35,17 +35,21 @@ func (r *Reference) Language(code string) (Language, bool) {
 // LanguageNamed returns the language with the English name, or one of the
 // names in brackets, without regard to case and accents.
 func (r *Reference) LanguageNamed(name string) (Language, bool) {
-	want := foldBounded(name)
-	if want == "" {
-		return Language{}, false
-	}
-	for _, l := range r.languages {
+	l, found := r.languageNamed[foldBounded(name)]
+	return l, found
+}
+
+// byFoldedName gives a name that 2 languages share to the first.
+func byFoldedName(languages []Language) map[string]Language {
+	named := map[string]Language{}
+	for _, l := range slices.Backward(languages) {
 		first, second, _ := strings.Cut(strings.TrimSuffix(l.Name, " Chinese"), "(") // people say "Mandarin"
-		if want == written.Fold(l.Name) || want == written.Fold(first) || want == written.Fold(second) {
-			return l, true
+		for _, name := range []string{l.Name, first, second} {
+			named[written.Fold(name)] = l
 		}
 	}
-	return Language{}, false
+	delete(named, "")
+	return named
 }
 
 // FindLanguages returns the languages whose name holds the words of a text, or
@@ -78,6 +82,7 @@ func (r *Reference) readLanguages(t *table, _ bool) {
 		}
 	}
 	slices.SortStableFunc(r.languages, func(a, b Language) int { return strings.Compare(a.Name, b.Name) })
+	r.languageNamed = byFoldedName(r.languages)
 	r.languageAt = make(map[string]int, len(r.languages))
 	for i, l := range r.languages {
 		r.languageAt[l.Code] = i

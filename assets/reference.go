@@ -41,6 +41,7 @@ type Reference struct {
 	outcodeAt      map[string]int
 	areaRents      map[string][]AreaRent // by folded area name
 	languageAt     map[string]int
+	languageNamed  map[string]Language
 	staffWords     []staffWord
 
 	local    Local // see With

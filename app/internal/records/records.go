@@ -4,6 +4,7 @@ package records
 import (
 	"context"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -89,6 +90,9 @@ func Save(ctx context.Context, store Store, folder string, o Options) (Saved, er
 	for _, table := range x.sheets {
 		x.Rows[strings.TrimSuffix(table.name, ".csv")] = len(table.rows) - 1
 		if table.write(folder) != nil {
+			for _, partial := range x.sheets { // or the next try would refuse this folder
+				_ = os.Remove(filepath.Join(folder, partial.name))
+			}
 			return Saved{}, marketplace.Errorf(marketplace.Unavailable, "The file %s could not be saved. "+
 				"Free up some space, or choose another folder.", table.name)
 		}

@@ -236,7 +236,6 @@ func (s *screen) Help() []ui.HelpSection {
 			"contacts change, Settle will ask you to send a new pack. " + outboxIsCleared},
 		{Heading: "The calendar file", Body: "The calendar file covers the day the person arrives and their first few " +
 			"weeks. It does not include names, addresses or phone numbers. " +
-			"If you send a new file, it updates the events in their calendar. " +
-			"If an event appears twice, they should delete the older one."},
+			"If you send a new file and an event appears twice, they should delete the older one."},
 	}
 }

@@ -13,7 +13,9 @@ cd "$(dirname "$0")/.."
 # shellcheck source=scripts/flags.sh
 . scripts/flags.sh
 export GORACE=atexit_sleep_ms=0
-export GOMEMLIMIT=${GOMEMLIMIT:-8GiB} # with the GOGC of flags.sh, the trials of the window would take over 11 GB
+# With the GOGC of flags.sh, the trials of the window would take over 11 GB. 3 packages share the memory.
+share=$(awk '/^MemTotal:/ { printf "%dMiB", $2 / 1024 / 3 }' /proc/meminfo 2>/dev/null || true)
+export GOMEMLIMIT=${GOMEMLIMIT:-${share:-2GiB}}
 export LANG=en_GB.UTF-8 # Fyne logs a warning if there is no language
 
 # The stores flush at every command, which costs nothing in memory. Tests also run programs from their folders.

@@ -224,6 +224,7 @@ var howToAnswer = map[string]string{
 	intake.AskRename:     "To use the names in the list, add --all rename=yes.",
 	intake.AskSamePerson: "To correct a name, add --all same_person:LINE=yes. To add a new person, use no. Leave out :LINE to answer for all other rows.",
 	intake.AskSameRoom:   "To correct a room instead of adding one, add --all same_room:LINE=yes. Leave out :LINE to answer for all other rows.",
+	intake.AskSameEvent:  "To move an event instead of adding one, add --all same_event:LINE=yes. Leave out :LINE to answer for all other rows.",
 	intake.AskRentPeriod: "To choose the rent period, add --all rent_per=week. You can also use night, month or stay.",
 
 	intake.AskSharedSpace: "If every guest will share a kitchen, bathroom or living room, add --all shared_space=yes.",

@@ -30,7 +30,12 @@ func (p *Plan) recall(ctx context.Context, store Doer) error {
 			headings = append(headings, c.Heading)
 		}
 	}
-	p.list = reimport.ListOf(p.one, p.table.Name, headings)
+	name := p.table.Name
+	if p.isOwnExport { // it is a copy of one day's records, so it continues no list, whatever it is called
+		name = p.table.fingerprint()
+		headings = append(headings, name)
+	}
+	p.list = reimport.ListOf(p.one, name, headings)
 	return inspect(ctx, store, func(v marketplace.View) (err error) {
 		p.memory, err = reimport.Read(v, p.list)
 		return err
@@ -128,11 +133,14 @@ func (p *Plan) dropGuesses(v marketplace.View, r *row) error {
 		return cmp.Or(err, p.keepWorries(v, r.source, records[0], c.Journey))
 	case marketplace.ImportRoom:
 		room, err := v.Room(r.record)
-		if err == nil && said("lat") == "" && c.Facts.Outcode == room.Facts.Outcode {
+		if err != nil {
+			return err
+		}
+		if said("lat") == "" && c.Facts.Outcode == room.Facts.Outcode {
 			c.Facts.Cell = room.Facts.Cell
 		}
 		r.command = c
-		return err
+		p.warnOfBookedNights(r, room, marketplace.DateOf(v.Now()))
 	}
 	return nil
 }

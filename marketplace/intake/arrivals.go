@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	"unicode"
 
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/feature/resident"
@@ -89,6 +90,11 @@ func Arrivals(ctx context.Context, store Doer, t *Table, o ArrivalOptions) (*Pla
 	if err != nil {
 		return nil, err
 	}
+	own, err := ownRecords(ctx, store, t, read, marketplace.View.Arrival)
+	if err != nil {
+		return nil, err
+	}
+	p.isOwnExport = len(own) > 0
 	twice := arrivalsTwice{t.stampColumn(true) >= 0, map[string]*listedArrival{}}
 	err = p.gather(ctx, store, "arrival", func(source *Row) (*reader, marketplace.Command, [16]byte) {
 		r := &arrivalReader{reader: newReader(t, read, ArrivalColumns, source), o: o, staff: people, recorded: recorded, takeOff: takeOff}
@@ -332,7 +338,15 @@ func (r *reader) phone() string {
 		r.warn("The phone number “%s” was not imported because the spreadsheet has rounded it. %s", short(s), howToSave)
 		return ""
 	}
-	return written.Telephone(s)
+	return numberToRing(s)
+}
+
+// numberToRing takes a cell with no digits, such as "TBC", to be empty. Otherwise someone would be told to ring it.
+func numberToRing(cell string) string {
+	if !strings.ContainsFunc(cell, unicode.IsDigit) {
+		return ""
+	}
+	return written.Telephone(cell)
 }
 
 // budget returns the person's weekly budget. An unreadable one does not reject the row.

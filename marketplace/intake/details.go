@@ -60,9 +60,9 @@ func (r *arrivalReader) details(p *marketplace.Personal) {
 		}
 		return said
 	}
-	p.Taxi, p.TaxiPhone, p.Wish = stated("taxi"), written.Telephone(stated("taxi_phone")), cmp.Or(stated("volunteer_wish"), r.wishInPreference())
+	p.Taxi, p.TaxiPhone, p.Wish = stated("taxi"), numberToRing(stated("taxi_phone")), cmp.Or(stated("volunteer_wish"), r.wishInPreference())
 	p.TaxiFare = stated("taxi_fare")
-	p.MetBy, p.MetByPhone = stated("meeter"), written.Telephone(stated("meeter_phone"))
+	p.MetBy, p.MetByPhone = stated("meeter"), numberToRing(stated("meeter_phone"))
 	p.WomensRoom = womensRoomIn(r.answer("womens_room"))
 	if parts := firmAndPhone.FindStringSubmatch(p.Taxi); parts != nil && p.TaxiPhone == "" {
 		p.Taxi, p.TaxiPhone = parts[1], parts[2]

@@ -85,6 +85,7 @@ type itemVersions = map[marketplace.ID][]directory.Version
 
 func (p *Plan) directoryRows(v marketplace.View, d *directory.Directory, versions itemVersions, readers []*directoryReader) (rows []row) {
 	recogniseItems(d, versions, readers)
+	readers = p.askIfSameEvents(d, readers, marketplace.DateOf(v.Now()))
 	lineOf := map[marketplace.ID]int{}
 	var removed []*Row
 	for _, r := range readers {

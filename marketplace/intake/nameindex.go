@@ -97,11 +97,11 @@ func (n *nameIndex) withInitials(text string) (codes []string) {
 	return codes
 }
 
-func appendOnce(codes []string, code string) []string {
-	if slices.Contains(codes, code) {
-		return codes
+func appendOnce[T comparable](all []T, one T) []T {
+	if slices.Contains(all, one) {
+		return all
 	}
-	return append(codes, code)
+	return append(all, one)
 }
 
 // codesWhere returns the codes that pass a test.

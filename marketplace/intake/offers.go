@@ -92,7 +92,7 @@ func Offers(ctx context.Context, store Doer, t *Table, o OfferOptions) (*Plan, e
 		return nil, err
 	}
 	p, latest := newPlan(t, read, OfferColumns), latestTicks{}
-	p.AnswerIDs = o.fromForm && read.numbersRows(t)
+	p.AnswerIDs, p.isOwnExport = o.fromForm && read.numbersRows(t), len(own) > 0
 	err = p.gather(ctx, store, "offer", func(source *Row) (*reader, marketplace.Command, [16]byte) {
 		r := &offerReader{newReader(t, read, OfferColumns, source), o}
 		c := r.offer()

@@ -2,6 +2,8 @@ package intake
 
 import (
 	"context"
+	"fmt"
+	"hash/crc32"
 	"slices"
 	"strings"
 
@@ -51,6 +53,15 @@ func ownRecords[T any](
 		}
 		return nil
 	})
+}
+
+// fingerprint tells apart 2 exports that have the same name.
+func (t *Table) fingerprint() string {
+	sum := crc32.NewIEEE()
+	for _, r := range t.Rows {
+		_, _ = fmt.Fprintln(sum, r.Cells) // a hash never fails
+	}
+	return fmt.Sprint(sum.Sum32())
 }
 
 // noLongerOffered leaves out a row of such an export, because it could bring back details that have been erased.

@@ -44,8 +44,9 @@ type Plan struct {
 	Questions []Question
 	Hosts     *Plan // see [RoomsAndHosts]; nil if there are none to add or correct
 
-	OtherNames []OtherName // whether or not they have an answer
-	OtherRooms []OtherRoom // the same
+	OtherNames  []OtherName  // whether or not they have an answer
+	OtherRooms  []OtherRoom  // the same
+	OtherEvents []OtherEvent // the same
 
 	unpublished []int                            // the columns of notes that are not read
 	newHosts    map[int]bool                     // the lines whose host can be added or corrected
@@ -71,6 +72,7 @@ type Plan struct {
 	rowsBefore int                                 // that its earlier parts stored
 
 	list        reimport.List
+	isOwnExport bool // its references are this system's IDs
 	memory      *reimport.Memory
 	stamps      map[int]marketplace.Instant // of a form, by line
 	answers     []marketplace.FormAnswer    // of each command; At is zero without a timestamp
@@ -148,8 +150,9 @@ type row struct {
 	same      string // see reader
 	gainsHost bool   // see reader
 	recognise func(marketplace.Command) marketplace.Command
-	titled    *titledRow     // see reader
-	home      giveaway.Known // of the stored room
+	titled    *titledRow        // see reader
+	offered   marketplace.Range // see reader
+	home      giveaway.Known    // of the stored room
 
 	name     string              // of the volunteer
 	answerer string              // see reader
@@ -248,7 +251,7 @@ func (p *Plan) parse(read func(*Row) (*reader, marketplace.Command, [16]byte)) (
 		next := row{
 			source: source, command: c, same: r.same, recognise: r.recognise, gainsHost: r.gainsHost,
 			name: r.person, answerer: r.answerer, answered: p.stamps[source.Line], about: r.about,
-			followUps: r.followUps, lacks: r.cautions, titled: r.titled,
+			followUps: r.followUps, lacks: r.cautions, titled: r.titled, offered: r.offered,
 		}
 		if key != [16]byte{} {
 			next.key, next.formerKeys = key, r.formerKeys

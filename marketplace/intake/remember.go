@@ -69,7 +69,7 @@ func Remember(ctx context.Context, store Settings, what string, t *Table, r *Rea
 	// The next list may be of another hall or another flight.
 	maps.DeleteFunc(c.All, func(field, _ string) bool {
 		once := []string{
-			AskDates, AskMarked, AskAgreed, AskReplace, AskRenew, AskChecked, AskRename, AskSamePerson, AskSameRoom,
+			AskDates, AskMarked, AskAgreed, AskReplace, AskRenew, AskChecked, AskRename, AskSamePerson, AskSameRoom, AskSameEvent,
 			AskSender, AskPrivate, AskDraft, AskSharedSpace, AskFurnished, AskPermission, "address", "work_site_postcode",
 		}
 		return slices.Contains(once, WithoutLine(field)) || required[field].what != ""

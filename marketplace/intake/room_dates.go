@@ -104,3 +104,27 @@ func (l *hostList) warnOfBlockedNights(room marketplace.ID, offered marketplace.
 			"room’s calendar. Ask them, and make those nights available if the room is free.", row.name)})
 	}
 }
+
+// warnOfBookedNights points out dates that have become narrower than a booking, because an import never ends one.
+func (p *Plan) warnOfBookedNights(r *row, room *marketplace.Room, today marketplace.Date) {
+	for _, b := range room.Bookings {
+		// A room that is free from the day that its guest leaves, or later, is no clash.
+		startsLater := r.offered.From > max(b.Held.From, today) && r.offered.From < b.Held.To
+		var dates string
+		switch {
+		case b.Held.Nights() <= 0 || b.Held.To <= today:
+			continue
+		case r.offered.To < b.Held.To:
+			dates = "until " + r.offered.To.Long()
+		case startsLater:
+			dates = "from " + r.offered.From.Long()
+		default:
+			continue
+		}
+		p.remark(r.source, fmt.Sprintf("This room is only available %s, but a guest has a booking from %s. "+
+			"The booking has not changed. Ask the host, then change the booking if they need the room.", dates, b.Held))
+		p.lacking[bookedNights] = appendOnce(p.lacking[bookedNights], r.source.Line)
+	}
+}
+
+const bookedNights = "A guest is booked on nights that the list no longer offers (%s). Check the dates with the host."

@@ -87,6 +87,7 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 	if err != nil {
 		return nil, err
 	}
+	p.isOwnExport = len(own) > 0
 	var takeWomen []int
 	hostNames := map[int]string{}
 	alike, postcodes, byHost, keptReference := map[string]int{}, map[string]bool{}, false, false
@@ -100,7 +101,7 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 			postcodes[strings.ToUpper(strings.ReplaceAll(r.text("outcode"), " ", ""))] = true
 		}
 		offered, outside := r.offeredNights()
-		c.Unavailable = append(outside, blocked.ranges[c.Reference]...)
+		r.offered, c.Unavailable = offered, append(outside, blocked.ranges[c.Reference]...)
 		if room := own[source.Line]; room != nil {
 			hosts.linkExported(&r, &c, room)
 			byHost = true

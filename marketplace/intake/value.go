@@ -30,6 +30,7 @@ type reader struct {
 	same      string                                        // of the rows with the same value here, only the last counts
 	recognise func(marketplace.Command) marketplace.Command // finds the stored record, if the row counts
 	titled    *titledRow                                    // nil unless a title names the room within its host
+	offered   marketplace.Range                             // see offeredNights
 
 	person      string         // the name of the row's volunteer
 	answerer    string         // who filled in the form, if a later answer can replace this row

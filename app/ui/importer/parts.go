@@ -156,7 +156,7 @@ func (s *screen) summary() fyne.CanvasObject {
 		if len(s.plan.OtherNames) > 0 {
 			card.Add(s.otherNames())
 		}
-		if questions := s.otherRooms(); questions != nil {
+		if questions := s.possibleCorrections(); questions != nil {
 			card.Add(questions)
 		}
 		if row := s.offers(); len(row.Objects) > 0 {

@@ -42,8 +42,8 @@ func (s *screen) roomQuestions() fyne.CanvasObject {
 	return xwidget.FormColumn(float32(len(fields))*340, xwidget.Columns(len(fields), 220, look.Space16, fields...))
 }
 
-// otherRooms asks about each row that may correct one of its host's rooms, or returns nil.
-func (s *screen) otherRooms() fyne.CanvasObject {
+// possibleCorrections asks about each row that may correct a room or move an event, or returns nil.
+func (s *screen) possibleCorrections() fyne.CanvasObject {
 	const most = 60 // any others are asked about at the next import
 	var rows []intake.OtherRoom
 	for _, part := range append(s.parts(), s) {
@@ -56,6 +56,12 @@ func (s *screen) otherRooms() fyne.CanvasObject {
 	for _, row := range rows[:min(len(rows), most)] {
 		label := fmt.Sprintf("Is “%s” (line %d) the same room as “%s”?", row.Title, row.Line, row.Known)
 		fields = append(fields, s.selectForAll(label, "Its host already has that room in Settle", row.Field(), "", options))
+	}
+	events := s.plan.OtherEvents
+	options = []xwidget.Option{{Value: "yes", Label: "Yes, move that event"}, {Value: "no", Label: "No, add a new event"}}
+	for _, row := range events[:min(len(events), most)] {
+		label := fmt.Sprintf("Has “%s” (line %d) moved to %s?", row.Name, row.Line, row.Date.Long())
+		fields = append(fields, s.selectForAll(label, "It is in the directory for "+row.Known.Long(), row.Field(), "", options))
 	}
 	if fields == nil {
 		return nil

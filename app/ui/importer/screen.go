@@ -223,8 +223,10 @@ func (s *screen) makePlan() {
 	if s.b.listName = s.typedName; s.kind.Name == imports.Rooms.Name {
 		s.b.answers.All["address"] = s.typedAddress
 	}
-	if s.b.answers.All[intake.AskSameRoom] == "" {
-		s.b.answers.All[intake.AskSameRoom] = intake.SameRoomAsk
+	for _, question := range []string{intake.AskSameRoom, intake.AskSameEvent} {
+		if s.b.answers.All[question] == "" {
+			s.b.answers.All[question] = intake.SameRoomAsk
+		}
 	}
 	if s.b.table.FromEmail() && s.b.answers.All[intake.AskDraft] == "" {
 		s.b.answers.All[intake.AskDraft] = "yes" // so that an offer is only rejected by choice

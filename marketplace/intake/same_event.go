@@ -1,0 +1,61 @@
+package intake
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/directory"
+	"settle.example/settle/marketplace/written"
+)
+
+// AskSameEvent is like [AskSameRoom], and says whether a row moves an event that is not in the list.
+const AskSameEvent = "same_event"
+
+// OtherEvent is a row that would add an event, although a coming one has that name and no row has matched it.
+type OtherEvent struct {
+	Line        int
+	Name        string
+	Date, Known marketplace.Date // in the list, and in Settle
+}
+
+// Field returns the field of [Answers.All] that answers [AskSameEvent] for this row only.
+func (o OtherEvent) Field() string { return AskSameEvent + ":" + strconv.Itoa(o.Line) }
+
+// askIfSameEvents follows all matching, and returns the rows that are not held back. It guesses nothing, because a
+// monthly lunch has the same name each time.
+func (p *Plan) askIfSameEvents(d *directory.Directory, readers []*directoryReader, today marketplace.Date) (kept []*directoryReader) {
+	matched := map[marketplace.ID]bool{}
+	for _, r := range readers {
+		matched[r.stored.ID] = true
+	}
+	missing := slices.DeleteFunc(d.Own(), func(it directory.Item) bool { return it.Date < today || matched[it.ID] })
+	for _, r := range readers {
+		name := written.Fold(r.details.Name)
+		i := slices.IndexFunc(missing, func(it directory.Item) bool { return written.Fold(it.Name) == name })
+		if i < 0 || !r.stored.ID.IsZero() || r.details.Date.IsZero() {
+			kept = append(kept, r)
+			continue
+		}
+		other := OtherEvent{r.row.Line, short(r.details.Name), r.details.Date, missing[i].Date}
+		p.OtherEvents = append(p.OtherEvents, other)
+		switch cmp.Or(p.Reading.all[other.Field()], p.Reading.all[AskSameEvent]) {
+		case "no":
+		case "yes":
+			r.stored = missing[i]
+			missing = slices.Delete(missing, i, i+1)
+		case SameRoomAsk:
+			p.reject(r.row, "title", marketplace.Refused, "This may be the same event as the one on "+other.Known.Long()+". "+
+				"Choose whether to move it or add a new event.")
+			continue
+		default:
+			p.ask(AskSameEvent)
+			p.remark(r.row, fmt.Sprintf("“%s” is already in the directory for %s. "+
+				"If it has moved, remove that entry, so that guests are not invited twice.", other.Name, other.Known.Long()))
+		}
+		kept = append(kept, r)
+	}
+	return kept
+}

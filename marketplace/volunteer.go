@@ -171,8 +171,10 @@ func (c DescribeVolunteer) Decide(v View) ([]Draft, error) {
 		return nil, Errorf(NotAllowed, "Only the volunteer or a lead at %s can change these details.", OrgLabel(person.Org))
 	case next.Limit < 0 || next.Limit > maxCapacity:
 		return nil, Errorf(Invalid, "Enter a limit from 1 to %d people.", maxCapacity).On("limit")
-	case slices.ContainsFunc(next.Away, func(r Range) bool { return !r.Valid() }):
+	case slices.ContainsFunc(next.Away, func(r Range) bool { return r.To <= r.From }):
 		return nil, Errorf(Invalid, "The last day away must be on or after the first day away.").On("away")
+	case slices.ContainsFunc(next.Away, func(r Range) bool { return !r.Valid() }):
+		return nil, Errorf(Invalid, "Time away can last for up to 3 years. Check the year of the last day.").On("away")
 	}
 	next.Group = PlainGroup(next.Group)
 	next.Away = joinRanges(slices.DeleteFunc(slices.Clone(next.Away), func(r Range) bool { return r.To <= today }))

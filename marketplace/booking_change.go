@@ -85,6 +85,8 @@ func (c ProposeChange) check(v View, r *Room, b *Booking, now Instant) error {
 		return err
 	}
 	_, had := r.capOf(c.Week)
+	// The first night has passed, but there is no arrival to record yet.
+	isStillToCome := b.ArrivalOverdue(now.Date()) && c.Dates.From == b.Dates.From && b.FirstNight(v).AtDoor > now.Date() && c.Dates.To > now.Date()
 	switch {
 	case c.Dates == b.Dates && c.Week == b.Week:
 		return Errorf(Invalid, "The booking already has these dates and this rent. Enter different dates or a different rent.").On("dates")
@@ -93,10 +95,10 @@ func (c ProposeChange) check(v View, r *Room, b *Booking, now Instant) error {
 	case state == StateArrived && c.Dates.To <= max(b.ArrivedOn, now.Date()-1):
 		return Errorf(Refused, "The leaving date is in the past. If the guest has already left, record their departure instead.").On("dates").
 			Offering(v, Way{Label: "Record departure", Do: MarkLeft{Booking: b.ID, On: c.Dates.To}})
-	case b.ArrivalOverdue(now.Date()) && c.Dates != b.Dates && c.Dates.From == b.Dates.From:
+	case b.ArrivalOverdue(now.Date()) && !isStillToCome && c.Dates != b.Dates && c.Dates.From == b.Dates.From:
 		return Errorf(Invalid, "The guest’s arrival on %s has not been recorded. If they moved in, record their arrival first. "+
 			"If not, change the first night to today or a later date.", b.Dates.From.Long()).On("dates").Offering(v, b.arrivalWay(v))
-	case state != StateArrived && c.Dates != b.Dates && c.Dates.From < now.Date():
+	case state != StateArrived && !isStillToCome && c.Dates != b.Dates && c.Dates.From < now.Date():
 		return Errorf(Invalid, "The first night (%s) is in the past. Choose today or a later date.", c.Dates.From.Long()).On("dates")
 	case c.Week <= 0, c.Week > b.Week && !had:
 		if _, err := v.System().checkRent(c.Week, &r.Facts, now.Date()); CodeOf(err) == OverCap {

@@ -128,7 +128,11 @@ func (c BookByPhone) reasonToStop(v View, r *Room, b *Booking) (string, error) {
 		return "", err
 	}
 	if old != nil && old.promised() {
-		return "This is a move, and the first host will see it. Select “Move guest” on the new booking when it is safe to tell them.", nil
+		button := "View tasks"
+		if old.isDueToMove(b, DateOf(v.Now())) {
+			button = "Move guest"
+		}
+		return "This is a move, and the first host will see it. Select “" + button + "” on the new booking when it is safe to tell them.", nil
 	}
 	for _, guest := range b.Guests() {
 		other, err := v.BookedElsewhere(guest, b.Dates, b.ID)

@@ -60,7 +60,8 @@ type correcting struct {
 	now   Instant
 }
 
-func (c CorrectBooking) run(v View) (*correcting, error) {
+// run first applies any commands that have to come before the correction.
+func (c CorrectBooking) run(v View, first ...Command) (*correcting, error) {
 	if reader, ok := ViewAs[storeparts.Preview[PastView]](v); ok { // a query's view, for a preview
 		_, isDry := ViewAs[dryRun](v)
 		v = reader.WithPast()
@@ -76,6 +77,11 @@ func (c CorrectBooking) run(v View) (*correcting, error) {
 	x.side = r.SideOf(v.System(), b, v.Actor(), x.now.Date())
 	if err := cmp.Or(x.check(r), x.batch.follow(r.ID)); err != nil {
 		return nil, err
+	}
+	for _, command := range first {
+		if err := x.batch.decide(command); err != nil {
+			return nil, err
+		}
 	}
 	steps := []func(*Room, *Booking) error{x.undo, x.correctNights, x.correctTerms, x.correctPayer, x.tellHost}
 	switch {
@@ -257,7 +263,12 @@ func (x *correcting) tellHost(r *Room, b *Booking) error {
 // Preview returns the drafts, and the booking as it will be once everyone has answered. A booking that is reinstated gives
 // way to another.
 func (c CorrectBooking) Preview(v View) (after *Booking, _ []Draft, _ error) {
-	x, err := c.run(v)
+	return c.PreviewAfter(v)
+}
+
+// PreviewAfter is Preview as if other commands about the booking had been saved.
+func (c CorrectBooking) PreviewAfter(v View, first ...Command) (after *Booking, _ []Draft, _ error) {
+	x, err := c.run(v, first...)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -87,6 +87,17 @@ func (b *Booking) FirstNight(v View) FirstNight {
 	return FirstNightOf(b.Dates, guests...)
 }
 
+// AsLanded returns the booking as the exports will count it, if nobody decides about a late landing. Any sum that a host
+// or guest hears must come from this.
+func (b *Booking) AsLanded(first FirstNight) *Booking {
+	if !first.Undecided || !b.ArrivedOn.IsZero() || first.On <= b.Dates.From || first.On >= b.Dates.To {
+		return b
+	}
+	landed := *b
+	landed.ArrivedOn = first.On
+	return &landed
+}
+
 // OutdatedChange returns a lead's open proposal of a first night that does not fit the landing, or nil.
 func (b *Booking) OutdatedChange(lands, now Instant) *BookingChange {
 	c, isOpen := b.OpenChange(now)

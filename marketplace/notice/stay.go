@@ -109,19 +109,26 @@ func (n *Notice) payers(rows payment.Proposal) (b block) {
 
 // rows describes the stay as it is, or as it would be after the notice's change.
 func (n *Notice) rows() payment.Proposal {
-	p := n.priced()
-	if n.FirstNight.ForHost() != "" && p.Nights.From == n.Dates.From { // they arrive later
-		p.Arrives.Label = "Booked from"
+	booked := n.priced(n.stay(), n.folded())
+	if n.FirstNight.ForHost() == "" || booked.Nights.From != n.Dates.From {
+		return booked
 	}
+	p := booked // they arrive later
+	if n.FirstNight.Undecided {
+		landed := n.folded().AsAgreed().AsLanded(n.FirstNight)
+		p = n.priced(n.stay().Of(landed), landed)
+	}
+	p.Nights, p.Arrives = booked.Nights, booked.Arrives
+	p.Arrives.Label = "Booked from"
 	return p
 }
 
-func (n *Notice) priced() payment.Proposal {
+func (n *Notice) priced(stay payment.Stay, b *marketplace.Booking) payment.Proposal {
 	if n.change == (Change{}) {
-		return payment.Proposal{Rows: n.stay().Rows(payment.ToHost)}
+		return payment.Proposal{Rows: stay.Rows(payment.ToHost)}
 	}
 	c := marketplace.BookingChange{RentFrom: n.change.RentFrom}
 	c.Facts.Dates, c.Facts.Week, c.Facts.Deadline = cmp.Or(n.change.Dates, n.Dates), cmp.Or(n.change.Week, n.Week), n.change.Deadline
 	// It is priced from when it was asked, so that a reminder and a quotation have the same figures.
-	return n.stay().After(n.folded(), &c, n.change.Asked.Date(), payment.ToHost)
+	return stay.After(b, &c, n.change.Asked.Date(), payment.ToHost)
 }

@@ -142,6 +142,9 @@ func readPlans(ctx context.Context, from Source, arrival marketplace.ID, now tim
 		if err != nil {
 			return nil, err
 		}
+		if first := marketplace.FirstNightFor(s.Dates, &p.Journey); first.Undecided && s.People == 1 && s.ArrivedOn.IsZero() {
+			s.pay = s.pay.Of(s.Fold.AsLanded(first))
+		}
 		switch plan := p.Journey.Plan(); {
 		case !slices.ContainsFunc(plan.OpenBeds(), func(x marketplace.JourneyBed) bool { return x.Booking == b.Booking }):
 			p.stoppedStays = append(p.stoppedStays, s)

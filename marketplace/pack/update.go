@@ -29,7 +29,8 @@ func (p *Pack) whatChanged() (words string, paysAnew bool) {
 	paysAnew = slices.ContainsFunc(p.stays, func(s stay) bool {
 		corrected, _ := s.Fold.LastSurprise()
 		_, share := s.pay.Parts()
-		return share.Rent > 0 && was.InAll != is.InAll || s.pay.ChangedSince(sent) || max(s.Fold.RentChangedAt, corrected.At) > sent.Instant()
+		cameLate := s.ArrivedOn > s.booked.From+1 && s.ArrivedOn > sent.Instant().Date()
+		return share.Rent > 0 && (was.InAll != is.InAll || cameLate) || s.pay.ChangedSince(sent) || max(s.Fold.RentChangedAt, corrected.At) > sent.Instant()
 	})
 	add(paysAnew, "what you pay")
 	if !p.hasArrived() {

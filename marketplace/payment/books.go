@@ -48,6 +48,7 @@ type Booking struct {
 	marketplace.BookingRow
 	Everyone []marketplace.ID // whom it was requested for
 	Left     []marketplace.GuestLeft
+	Lands    marketplace.Date // the day of its first guest's flight, while no arrival is recorded; else zero
 }
 
 // bookingIndex finds the bookings of some books.

@@ -36,7 +36,7 @@ func (s *Stay) seat(b *Booking, bookingsOf func(marketplace.ID) []*Booking) {
 	for _, id := range b.people() {
 		g := sharer{id: id, leaves: marketplace.OwnNights(allNights, id, b.Left).To}
 		for _, other := range bookingsOf(id) {
-			if other.Booking == b.Booking || !other.usesNights() || !slices.Contains(other.people(), id) {
+			if other.Booking == b.Booking || !other.usesNights() || !slices.Contains(other.people(), id) || other.isMissedFor(s.nights) {
 				continue
 			}
 			if s.facts.OrgOn(other.GuestOrg, s.nights.From) == s.facts.OrgOn(s.org, s.nights.From) {
@@ -63,6 +63,11 @@ func (b *Booking) people() []marketplace.ID {
 // usesNights is false for a booking that its guest was moved from before they came.
 func (b *Booking) usesNights() bool {
 	return !b.ArrivedOn.IsZero() || goesAhead(b.State) && b.State != marketplace.StateMoved
+}
+
+// isMissedFor reports whether a late flight will take the guest straight to another room, which has some of these nights.
+func (b *Booking) isMissedFor(nights marketplace.Range) bool {
+	return b.Lands >= nights.From && b.Dates.Overlaps(nights) && len(b.people()) == 1
 }
 
 // findTerms gives a guest the terms that were agreed for them, or else the usual ones.

@@ -90,7 +90,7 @@ func OfGuests(facts marketplace.PaymentFacts, b *marketplace.BookingDetail, othe
 	for i := range others {
 		all[i] = &others[i]
 	}
-	own := &Booking{b.BookingRow, b.Fold.Facts.People, b.Fold.GuestsLeft}
+	own := &Booking{BookingRow: b.BookingRow, Everyone: b.Fold.Facts.People, Left: b.Fold.GuestsLeft}
 	s := newStay(facts, own, func(marketplace.ID) []*Booking { return all })
 	s.priced = marketplace.Stay{Week: b.Week, Earlier: b.Fold.Earlier, Began: s.nights.From}
 	s.included, s.bookedTo = b.Fold.Included, b.Dates.To

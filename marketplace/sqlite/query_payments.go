@@ -241,13 +241,19 @@ func (a *asking) bookingsOfSameGuests(ctx context.Context, bookings ...marketpla
 // paidBookings returns the matching bookings b, with who is on each.
 func (a *asking) paidBookings(ctx context.Context, condition string, args ...any) (all []payment.Booking, _ error) {
 	err := a.each(ctx, `SELECT b.id, b.guest_org, b.arrival, b.state, b.deadline, b.starts, b.ends, b.arrived_on, b.left_on,
-			b.week, p.arrival, ifnull(p.left_on, -1)
+			b.week, p.arrival, ifnull(p.left_on, -1),
+			CASE WHEN b.arrived_on = 0 AND b.state IN ({booking: confirmed}) THEN ifnull((SELECT v.at FROM aggregate g
+				CROSS JOIN arrival v ON v.arrival = g.id WHERE g.subject = p.arrival AND v.airport <> ''), 0) ELSE 0 END
 		FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking`+condition+" ORDER BY b.booking, p.place", args,
 		func(scan scanner) error {
 			var r payment.Booking
 			var guest marketplace.GuestLeft
+			var lands marketplace.Instant
 			err := scan(&r.Booking, &r.GuestOrg, &r.Arrival, &r.State, &r.Deadline, &r.Dates.From, &r.Dates.To,
-				&r.ArrivedOn, &r.LeftOn, &r.Week, &guest.Arrival, &guest.On)
+				&r.ArrivedOn, &r.LeftOn, &r.Week, &guest.Arrival, &guest.On, &lands)
+			if !lands.IsZero() {
+				r.Lands = lands.Date()
+			}
 			if r.State == marketplace.StateAccepted && a.now > r.Deadline {
 				r.State = marketplace.StateExpired
 			}

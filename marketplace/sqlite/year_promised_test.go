@@ -27,6 +27,26 @@ func rentStartIn(words string) belief {
 	return nil
 }
 
+// termsAsHeard is termsOf, except while a landing is late and the host knows that rent starts when her guest comes. She
+// may then have heard sums that count from a landing, including one that has since moved.
+func (w *week) termsAsHeard(b *m.Booking, heard belief) belief {
+	terms := w.termsOf(b)
+	landsLate := !slices.ContainsFunc(b.Guests(), func(id m.ID) bool { return w.guest(id).Facts.At.Date() <= b.Dates.From+1 })
+	if !b.ArrivedOn.IsZero() || !landsLate || w.beliefs[b.ID][rentStarts] != whenTheyCome {
+		return terms
+	}
+	for _, sum := range []string{trustShare, guestShare, "total"} {
+		landed := *b
+		for night := b.Dates.From + 1; night < b.Dates.To && heard[sum] != "" && heard[sum] != terms[sum]; night++ {
+			landed.ArrivedOn = night
+			if w.termsOf(&landed)[sum] == heard[sum] {
+				terms[sum] = heard[sum]
+			}
+		}
+	}
+	return terms
+}
+
 // checkPromised leaves a recorded arrival to the third promise, which compares the same share.
 func (w *week) checkPromised(b weekStay) {
 	host, heard := w.hostOf(b.room), w.beliefs[b.ID]

@@ -130,7 +130,7 @@ func (w *week) checkTold() {
 		w.checkLandings(b)
 		w.checkPromised(b)
 		if c, isOpen := b.OpenChange(w.now()); isOpen && b.LeftOn.IsZero() {
-			w.compare(b.ID, w.proposals[b.ID], w.termsOf(b.After(c, w.today())))
+			w.compare(b.ID, w.proposals[b.ID], w.termsAsHeard(b.After(c, w.today()), w.proposals[b.ID]))
 		}
 	}
 	clear(w.proposals)
@@ -204,7 +204,7 @@ func (w *week) truthOfLiveStay(b weekStay) belief {
 	}
 	truth := belief{} // the answer to an open change will decide the terms
 	if _, isOpen := b.OpenChange(w.now()); !isOpen {
-		truth = w.termsOf(b.Booking)
+		truth = w.termsAsHeard(b.Booking, w.beliefs[b.ID])
 		truth["change"] = changeClosed
 	}
 	truth["plan"], truth["payer"] = planOn, w.payerOf(b)

@@ -2,7 +2,6 @@ package booking
 
 import (
 	"context"
-	"errors"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
@@ -160,12 +159,11 @@ func (f *correctionForm) preview() {
 		if !ready || !canPreview {
 			return nil, nil
 		}
-		p, err := correction.Load(ctx, source, c, pay)
+		p, err := correction.LoadAssumingArrival(ctx, source, c, pay)
 		return &p, err
 	}, func(p *correction.Preview, err error) {
 		f.outcome.Objects, f.cautions = nil, nil
 		switch {
-		case awaitsArrival(err): // the dialog asks whether they moved in
 		case err != nil:
 			f.outcome.Add(xwidget.NewLiveText(xwidget.Strong, marketplace.Sentence(err)))
 		case p != nil:
@@ -175,15 +173,6 @@ func (f *correctionForm) preview() {
 			dialog.Refresh()
 		}
 	})
-}
-
-func awaitsArrival(err error) bool {
-	refusal, ok := errors.AsType[*marketplace.Error](err)
-	if !ok || refusal.Way == nil {
-		return false
-	}
-	_, ok = refusal.Way.Do.(marketplace.MarkArrived)
-	return ok
 }
 
 func (f *correctionForm) showOutcome(c marketplace.CorrectBooking, p correction.Preview) {

@@ -4,6 +4,7 @@ package correction
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 	"strconv"
 
@@ -43,8 +44,27 @@ func Load(ctx context.Context, source caution.Source, c marketplace.CorrectBooki
 	return p, err
 }
 
-func preview(v marketplace.View, c marketplace.CorrectBooking, pay payment.Stay) (Preview, error) {
-	after, drafts, err := c.Preview(v)
+// LoadAssumingArrival is [Load] for a form that also asks whether the guest moved in, and so will record that first.
+func LoadAssumingArrival(ctx context.Context, source caution.Source, c marketplace.CorrectBooking, pay payment.Stay) (Preview, error) {
+	p, err := Load(ctx, source, c, pay)
+	refusal, isRefusal := errors.AsType[*marketplace.Error](err)
+	if !isRefusal || refusal.Way == nil {
+		return p, err
+	}
+	arrival, awaitsArrival := refusal.Way.Do.(marketplace.MarkArrived)
+	if !awaitsArrival {
+		return p, err
+	}
+	err = source.WithView(ctx, func(v marketplace.View) error {
+		p, err = preview(v, c, pay, arrival)
+		return err
+	})
+	p.note("These figures count from " + arrival.On.Long() + ".")
+	return p, err
+}
+
+func preview(v marketplace.View, c marketplace.CorrectBooking, pay payment.Stay, first ...marketplace.Command) (Preview, error) {
+	after, drafts, err := c.PreviewAfter(v, first...)
 	if err != nil {
 		return Preview{}, err
 	}
@@ -54,7 +74,13 @@ func preview(v marketplace.View, c marketplace.CorrectBooking, pay payment.Stay)
 	}
 	b, _ := r.BookingByID(c.Booking)
 	now := marketplace.InstantOf(v.Now())
-	p := Preview{Before: totals(b, pay, nil, now), After: totals(after, pay, drafts, now), Changes: len(drafts) > 0}
+	var landing marketplace.FirstNight
+	leavesFirstNight := len(drafts) > 0 && after.Dates.From == b.Dates.From // no change at all prices the kept dates
+	if b.State == marketplace.StateConfirmed && leavesFirstNight {
+		landing = b.FirstNight(v)
+	}
+	p := Preview{Before: totals(b.AsLanded(landing), pay, nil, now), After: totals(after.AsLanded(landing), pay, drafts, now)}
+	p.Changes = len(drafts) > 0
 	if !p.Changes {
 		return p, nil
 	}

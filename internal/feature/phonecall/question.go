@@ -150,6 +150,13 @@ func staysOf(ctx context.Context, from Source, guests []marketplace.ID) (all []p
 			if b, ok := room.BookingByID(all[i].Booking); ok {
 				all[i].Left = b.GuestsLeft
 			}
+			guest, err := v.Arrival(all[i].Everyone[0])
+			if err != nil {
+				return err
+			}
+			if all[i].ArrivedOn.IsZero() && guest.Facts.Airport != "" {
+				all[i].Lands = guest.Facts.At.Date()
+			}
 		}
 		return nil
 	})

@@ -1,0 +1,105 @@
+package bookcall_test
+
+import (
+	"bytes"
+	"fmt"
+	"testing"
+
+	"settle.example/settle/app/internal/bookcall"
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/internal/feature/correction"
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/payment"
+)
+
+// extension adds 2 weeks, which are past the nights that the trust pays for.
+func (o *office) extension() m.CorrectBooking {
+	return m.CorrectBooking{Booking: o.booking, Dates: m.Range{To: o.stay.Dates.To + 14}, Agreed: true}
+}
+
+func (o *office) whoPays(booking m.ID) payment.Stay {
+	pay, err := o.helen.WhoPays(o.T.Context(), booking)
+	expect.NoError(o.T, err)
+	return pay
+}
+
+func (o *office) previewExtension() correction.Preview {
+	p, err := correction.LoadAssumingArrival(o.T.Context(), o.helen.Store, o.extension(), o.whoPays(o.booking))
+	expect.NoError(o.T, err)
+	return p
+}
+
+func (o *office) keepDates() {
+	o.openDates()
+	o.choose(2)
+	o.press("They said yes")
+}
+
+func TestIfTheCallIsIgnoredEverySumCountsFromTheLanding(t *testing.T) {
+	const trustPays, guestPays = "£360 for 28 nights from 18 March", "£90 for 7 nights from 15 April"
+	o := bookedOffice(t)
+	o.delay(7)
+	preview := o.previewExtension()
+	expect.Contains(t, preview.AskGuestFirst(), "from £0 to £90")
+	expect.Contains(t, payment.InSentences(preview.NewShares()...), guestPays)
+	o.Do(o.helen, o.extension())
+
+	n, now := o.callAbout(o.booking), m.InstantOf(o.Now)
+	toHost := n.Draft(now).Body
+	for _, want := range []string{trustPays, guestPays, rentStarts, "Booked from: Thursday 11 March"} {
+		expect.Contains(t, toHost, want)
+	}
+	expect.Lacks(t, uitest.Said(bookcall.Script(n.Script(now))), "£180")
+
+	guide, err := pack.Read(t.Context(), o.helen.Store, o.stay.Arrival, o.Now)
+	expect.NoError(t, err)
+	var toGuest bytes.Buffer
+	expect.NoError(t, guide.WriteHTML(&toGuest))
+	expect.Contains(t, toGuest.String(), "£90")
+	expect.Lacks(t, toGuest.String(), "£180")
+
+	o.Now = m.LandingOn(o.stay.Dates.From + 8).Time()
+	o.Do(o.helen, m.MarkArrived{Booking: o.booking, On: o.stay.Dates.From + 7})
+	paid := payment.InSentences(o.whoPays(o.booking).Rows(payment.ToHost).Payers()...)
+	expect.Contains(t, paid, trustPays)
+	expect.Contains(t, paid, guestPays)
+}
+
+func TestKeptDatesCanBeExtendedBeforeTheGuestLands(t *testing.T) {
+	o := bookedOffice(t)
+	o.delay(7)
+	o.keepDates()
+	o.Now = m.LandingOn(o.stay.Dates.From + 3).Time()
+	o.Do(o.helen, o.extension())
+	booking := o.detail(o.booking)
+	expect.Equal(t, booking.Dates, m.Range{From: o.stay.Dates.From, To: o.stay.Dates.To + 14})
+	expect.Equal(t, booking.Fold.Held, booking.Dates)
+	expect.Equal(t, booking.State, m.StateConfirmed)
+}
+
+func TestAnExtensionShowsTheGuestsShareBeforeHerArrivalIsRecorded(t *testing.T) {
+	o := bookedOffice(t)
+	o.Now = m.LandingOn(o.stay.Dates.From + 8).Time()
+	_, err := correction.Load(t.Context(), o.helen.Store, o.extension(), o.whoPays(o.booking))
+	expect.Contains(t, m.Sentence(err), "record their arrival first")
+	notes := fmt.Sprint(o.previewExtension().Notes)
+	expect.Contains(t, notes, "rises from £0 to £180")
+	expect.Contains(t, notes, "count from 11 March 2027")
+	expect.Equal(t, o.detail(o.booking).ArrivedOn.IsZero(), true)
+}
+
+func TestAnotherRoomForALateGuestGetsAllHerPaidNights(t *testing.T) {
+	const allPaid = "£360 for 28 nights"
+	o := bookedOffice(t)
+	o.delay(7)
+	o.room, o.stay.Instead = o.addRoom(o.helen, o.addMember("Nora Field", "RA2")), o.booking
+	o.stay.Dates = m.Range{From: o.stay.Dates.From + 7, To: o.stay.Dates.To + 7}
+	o.open()
+	o.wants(allPaid, "Select “View tasks”")
+	uitest.Lacks(t, o.dialog().Content, "Guest pays")
+	o.press(bookcall.SaidYesHold)
+	trust, guest := o.whoPays(o.booking).Parts()
+	expect.Equal(t, []m.Pence{trust.Rent, guest.Rent}, []m.Pence{360_00, 0})
+}

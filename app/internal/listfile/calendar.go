@@ -25,7 +25,8 @@ type Landing struct {
 func (l List) WriteCalendar(w io.Writer, me marketplace.Me, now time.Time) error {
 	var lines []string
 	// The ID lets a later file replace that calendar. MS-OXCICAL 2.1.3.1.1.17 and 18 forbid both lines for a single event.
-	if len(l.Landings) > 1 {
+	// A partial list has none, or it would replace everyone else's landings.
+	if len(l.Landings) > 1 && !l.Partial {
 		id := sha256.Sum256([]byte(me.Person.String() + "/landings"))
 		lines = append(lines, "X-WR-CALNAME:Settle landings", fmt.Sprintf("X-WR-RELCALID:settle-%x", id[:16]))
 	}

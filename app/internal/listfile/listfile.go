@@ -32,6 +32,7 @@ type List struct {
 	Headings []string
 	Rows     [][]report.Cell
 	Landings []Landing // of those arrivals who have yet to land
+	Partial  bool      // a filter or selection may leave out some landings
 }
 
 // Texts returns a cell for each text. A spreadsheet never reads one as a formula or number.

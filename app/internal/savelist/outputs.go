@@ -50,7 +50,7 @@ func (a Action) save(format string, rows Reader) {
 func (a Action) saveCalendar(rows Reader) {
 	me, now := a.Desk.Me(), a.Desk.Now()
 	file := deskwork.File{Title: calendarLabel, Name: a.fileName("ics"), What: "The calendar file"}
-	file.Advice = "Open it to see the landings. If you still have an earlier calendar from Settle, delete that one."
+	file.Advice = "Open it to see the landings. If a landing appears twice, delete the older one."
 	file.Save(a.Desk, func(ctx context.Context, path string) error {
 		list, err := a.read(ctx, rows)
 		if err != nil {

@@ -5,6 +5,7 @@ import (
 	"context"
 	"maps"
 	"math"
+	"slices"
 	"strings"
 
 	"settle.example/settle/app/internal/listfile"
@@ -45,8 +46,10 @@ func (s *screen) capture(only map[marketplace.ID]bool) savelist.Reader {
 	if only != nil {
 		filters = append(filters, "Selected people only")
 	}
+	isNarrowed := only != nil || f.Org != "" || !f.Lead.IsZero() || f.Text != "" || f.WithoutBed
+	hasAllDates := slices.Contains([]string{expectedAndStaying, everyone, everyoneExpected}, periodOf(s.route))
 	return func(ctx context.Context) (_ listfile.List, err error) {
-		list := listfile.List{Filters: filters, Headings: headings}
+		list := listfile.List{Filters: filters, Headings: headings, Partial: isNarrowed || !hasAllDates}
 		if saved.list, err = s.source.Roster(ctx, f); err != nil {
 			return list, err
 		}

@@ -1,6 +1,7 @@
 package arrivals_test
 
 import (
+	"bytes"
 	"cmp"
 	"os"
 	"path/filepath"
@@ -75,4 +76,18 @@ func TestLandingsGoIntoALeadsCalendar(t *testing.T) {
 	expect.Lacks(t, string(calendar), "Eve")
 	expect.Contains(t, string(calendar), "DESCRIPTION:Saved on "+m.DateOf(desk.Now()).Long())
 	expect.Equal(t, desk.Exports, []accesslog.Export{{File: accesslog.ArrivalList, People: 3}})
+}
+
+func TestOnlyAWholeListReplacesTheCalendarOfLandings(t *testing.T) {
+	w := newScheme(t)
+	for route, replaces := range map[string]bool{"": true, "show=all": true, "show=all&text=Example": false, "show=all&org=RA2": false} {
+		desk := w.open(w.office, route)
+		desk.Pick = filepath.Join(t.TempDir(), "landings.ics")
+		uitest.Press(t, desk, "Save this list")
+		uitest.All[*xwidget.Link](desk.Dialogs[0].Content)[0].OnTapped()
+		calendar, err := os.ReadFile(desk.Pick)
+		expect.NoError(t, err)
+		expect.AtLeast(t, bytes.Count(calendar, []byte("BEGIN:VEVENT")), 2, route)
+		expect.Equal(t, bytes.Contains(calendar, []byte("X-WR-RELCALID")), replaces, route)
+	}
 }

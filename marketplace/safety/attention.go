@@ -20,6 +20,8 @@ type Displaced struct {
 	Offer   *marketplace.Offer
 	Pairing *marketplace.Pairing
 
+	// CameEarly is set if a guest who has landed does not feel safe there, although the booking has not begun.
+	CameEarly bool
 	// Unseen is set if it was requested on an older computer, or if no lead of the guest can see the stop.
 	Unseen bool
 	// StoppedLead names someone whom the stop covers, if they made the request or are a lead at the guest's trust.
@@ -72,11 +74,20 @@ func (d *desk) displacedFrom(s *stop, room marketplace.ID) (all []Displaced) {
 		// Most arrivals are never recorded, so the end of a booking does not show that its guest has got away.
 		mayBeThere := b.ArrivalOverdue(d.today) && s.since.Date() >= b.Dates.From && s.since.Date() <= b.Dates.To
 		if nights, ok := d.stillNeeds(b); (ok || mayBeThere) && !b.Facts.People[0].IsZero() { // zero if the actor is kept from the guest
-			x := Displaced{Subject: s.subject(), Guests: b.Guests(), Room: r, Booking: b, Nights: nights}
+			x := Displaced{Subject: s.subject(), Guests: b.Guests(), Room: r, Booking: b, Nights: nights, CameEarly: d.cameEarly(r, b)}
 			all = append(all, d.withLeads(x, s, b.Facts.GuestOrg, b.Began))
 		}
 	}
 	return all
+}
+
+func (d *desk) cameEarly(r *marketplace.Room, b *marketplace.Booking) bool {
+	if b.State != marketplace.StateConfirmed || b.Dates.From <= d.today || b.FirstLanding(d.View) > d.now {
+		return false
+	}
+	return slices.ContainsFunc(d.feedback(r, b).Given, func(a GivenAnswers) bool {
+		return a.From == marketplace.SideGuest && a.Safe == marketplace.WishNo && !a.Misfiled
+	})
 }
 
 func (d *desk) displacedBy(s *stop) (all []Displaced) {

@@ -346,3 +346,14 @@ func TestAMondayGuestsPackIsUrgentOnFriday(t *testing.T) {
 	p.onDay(monday - 3)
 	expect.Contains(t, shown(t, p.lead, today.Query{Urgent: true}), "Send the arrival pack")
 }
+
+func TestAGuestWhoIsUnsafeInAHomeBeforeItsFirstNightIsMovedToday(t *testing.T) {
+	p := newPlan(t)
+	p.landsOn(-9)
+	p.onDay(-8)
+	p.do(p.lead, safety.Answers{Booking: p.booking, From: m.SideGuest, Guest: p.guest, Safe: m.WishNo})
+	forToday := sure(p.lead.Agenda(t.Context(), today.Query{Summary: true})).First
+	expect.AtLeast(t, len(forToday), 1)
+	expect.Equal(t, forToday[0].Title, "Adaeze Nwosu needs to move to another room")
+	expect.Contains(t, forToday[0].Detail, "in private today")
+}

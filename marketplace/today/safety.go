@@ -77,6 +77,9 @@ func (r *reader) findDisplacedGuests() {
 			continue
 		}
 		t := task{kind: taskMoveGuest, about: x.Booking.ID, arrival: x.Guests[0], due: startOf(x.Nights.From)}
+		if x.CameEarly {
+			t.due = startOf(r.today)
+		}
 		t.mayHaveLeft = r.mayHaveLeft(x.Booking)
 		t.rehousing = !r.hasAnotherBed(&x)
 		r.add(t, func() text { return r.moveGuestText(&x) })
@@ -114,7 +117,8 @@ func (r *reader) moveGuestText(x *safety.Displaced) text {
 	}
 	t := text{title: fmt.Sprintf("%s %s another room from %s", guest, needs, x.Nights.From.Long()), also: plan.Warning}
 	end := marketplace.Way{Label: "Cancel booking", Do: marketplace.CancelBooking{Booking: b.ID, Side: marketplace.SideGuest}}
-	mayBeThere := b.State == marketplace.StateConfirmed && b.Dates.From <= r.today && r.ArrivalRow(x.Guests[0]).At.Date() <= r.today
+	hasBegun := b.State == marketplace.StateConfirmed && b.Dates.From <= r.today
+	mayBeThere := x.CameEarly || hasBegun && r.ArrivalRow(x.Guests[0]).At.Date() <= r.today
 	switch {
 	case !b.ArrivedOn.IsZero():
 		t.title = guest + " " + needs + " to move to another room"

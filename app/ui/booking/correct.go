@@ -36,7 +36,7 @@ type correctionForm struct {
 	previews  ui.Latest
 	cautions  []string                   // that outcome shows
 	unchanged marketplace.CorrectBooking // the last that would have saved nothing
-	fitted    bool                       // the booking had no gap when the form opened
+	next      marketplace.Command        // runs once the change is saved; may be nil
 }
 
 // change opens at the dates, which are what usually changes.
@@ -60,7 +60,6 @@ func (s *screen) correct(slips []slip) {
 
 func (s *screen) newCorrection(question string, slips []slip) *correctionForm {
 	f := &correctionForm{screen: s, parts: map[string]slipPart{}, inputs: xwidget.VBox(look.Space16), outcome: xwidget.VBox(look.Space4)}
-	f.fitted = s.b.Gap.Kind == 0
 	var options []xwidget.Option
 	for _, slip := range slips {
 		f.parts[slip.label] = slip.build(f)
@@ -91,6 +90,9 @@ func (f *correctionForm) open(form ui.ActForm) {
 
 // saved says what is still to happen, and opens the booking that has taken this one's place, if there is one.
 func (f *correctionForm) saved(marketplace.Receipt) {
+	if f.next != nil {
+		f.desk.Act(f.next, "", nil)
+	}
 	if source, ok := f.data.(notice.Source); ok && f.readOut.Checked {
 		bookcall.RecordTerms(f.desk, source, f.id, 0, func() {})
 	}
@@ -99,10 +101,6 @@ func (f *correctionForm) saved(marketplace.Receipt) {
 	}, func(d marketplace.BookingDetail, _ error) {
 		if next := d.Fold.Corrected.ReinstatedAs; !next.IsZero() {
 			f.desk.Go(ui.ToID(ui.PageBooking, next))
-		}
-		wasWarned := f.fitted && len(f.cautions) > 0 && d.Side == marketplace.SideGuest
-		if wasWarned && d.Gap.Cause == marketplace.CauseLeaving { // the lead has just decided that the extra nights are needed
-			f.desk.Act(marketplace.KeepRoom{Booking: f.id}, "", nil)
 		}
 		toast := "Your change has been saved."
 		if d.HasChange {
@@ -145,6 +143,7 @@ func (f *correctionForm) command() marketplace.Command {
 	case ready && f.unchanged == c:
 		f.wrong.SetError("You have not changed anything. Enter the new details.")
 	case ready:
+		f.next = f.extraNights(c)
 		return caution.Shown(c, f.cautions...)
 	}
 	return nil

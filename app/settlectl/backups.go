@@ -61,7 +61,7 @@ func (c *backupCmd) setUp(e *env, s *sqlite.Store) error {
 		}
 		e.warnOfSyncedRecovery(out.Recovery)
 		if plan.Folder != "" {
-			e.warn(location.RecoveryWarning(plan.Folder))
+			e.warn(autobackup.RecoveryWarning(plan.Folder))
 		}
 	}
 	err = e.answer(out, func(p *paper) {

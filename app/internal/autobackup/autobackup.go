@@ -184,7 +184,7 @@ func backUp(ctx context.Context, s *sqlite.Store, p *backupplan.Plan, folder str
 		p.Copies = p.CopiesOn(now) + 1
 		p.Made, p.Digest = now, digest
 	}
-	p.Problem = recoveryWarning(ctx, folder)
+	p.Problem = checkRecovery(ctx, folder)
 	if tidy(ctx, p, folder, p.Surplus(folder)) != nil && ctx.Err() == nil {
 		p.Problem = "Settle made a backup, but could not delete its older ones. " +
 			"Check that you are allowed to delete files in " + folder + "."

@@ -150,16 +150,3 @@ func tidy(ctx context.Context, p *backupplan.Plan, folder string, surplus []stri
 	p.Files, p.Synced = files, isSynced
 	return undeleted
 }
-
-// recoveryWarning never stops a backup, because losing the records would be worse.
-func recoveryWarning(ctx context.Context, folder string) string {
-	var warning string
-	err := watch(ctx, folder, func(func() error) error {
-		warning = location.RecoveryWarning(folder)
-		return nil
-	})
-	if err != nil { // the abandoned work may still set it
-		return ""
-	}
-	return warning
-}

@@ -11,7 +11,6 @@ import (
 	"settle.example/settle/internal/feature/backupplan"
 	"settle.example/settle/internal/synced"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/sqlite"
 )
 
 // MoveRecovery moves the recovery file from the data folder to one that has no copy of the data, and returns its new path.
@@ -34,27 +33,6 @@ func MoveRecovery(ctx context.Context, s Settings, file, folder string) (string,
 		return to, move(ctx, file, to)
 	}
 	return "", marketplace.Errorf(marketplace.Refused, "%s Choose somewhere else, such as a separate USB stick.", risk)
-}
-
-// RecoveryWarning is empty unless the recovery file is in a folder of backups, directly inside it or above it.
-func RecoveryWarning(backups string) string {
-	var folders []string
-	for last, at := "", backups; at != last; last, at = at, filepath.Dir(at) {
-		folders = append(folders, at)
-	}
-	inside, _ := os.ReadDir(backups) // the backup itself reports a folder that cannot be read
-	for _, entry := range inside {
-		if entry.IsDir() {
-			folders = append(folders, filepath.Join(backups, entry.Name()))
-		}
-	}
-	for _, folder := range folders {
-		if _, err := os.Lstat(filepath.Join(folder, sqlite.RecoveryName)); err == nil {
-			return "The recovery file is in " + folder + ", with your backups. Anyone who found both could read everything. " +
-				"Move the recovery file to a separate USB stick, or print it and then delete it."
-		}
-	}
-	return ""
 }
 
 func hasBackups(folder string) bool {

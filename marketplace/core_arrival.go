@@ -124,7 +124,7 @@ type personalField struct {
 	text  *string
 }
 
-// texts lists the fields of p. Sealing, reading, merging and importing all use this list.
+// texts lists the fields of p. Sealing, reading and importing use this list.
 func (p *Personal) texts() []personalField {
 	return []personalField{
 		{FieldGivenName, "given name", MaxName, false, &p.Given},

@@ -329,7 +329,12 @@ func (g Gap) ofRoomOrHelp(room, help string) string {
 
 // KeepRoom records that a booking can go ahead despite an [Objection] or a [Shortfall]. After a shortfall, the host sees
 // the guests' needs as they are now.
-type KeepRoom struct{ Booking ID }
+type KeepRoom struct {
+	Booking ID
+	// Extended is set to accept only that these dates run past the guest's move to another home. They may still be
+	// waiting for the host or the calendar.
+	Extended Range
+}
 
 // Decide implements [Command].
 func (c KeepRoom) Decide(v View) ([]Draft, error) {
@@ -339,6 +344,9 @@ func (c KeepRoom) Decide(v View) ([]Draft, error) {
 	}
 	if !b.StateAt(InstantOf(v.Now())).In(sharedStates...) {
 		return nil, b.refuse(v, r)
+	}
+	if c.Extended.Valid() {
+		return r.keepExtraNights(v, b, c.Extended)
 	}
 	objections, err := r.Objections(v, b)
 	if err != nil {
@@ -353,6 +361,16 @@ func (c KeepRoom) Decide(v View) ([]Draft, error) {
 	}
 	briefing, err := r.briefOnNeeds(v, b)
 	return append(accepted, briefing...), err
+}
+
+func (r *Room) keepExtraNights(v View, b *Booking, dates Range) ([]Draft, error) {
+	longer := *b
+	longer.Dates = dates
+	objections := longer.leavingEarly(v)
+	if len(objections) == 0 {
+		return nil, nil
+	}
+	return acceptance(v, b.ID, r.HostPerson(), trustsOf(v, b.Facts.GuestOrg, b.Guests()), objections)
 }
 
 // refuseKeeping refuses a room that would still be missing from the guest's plan.

@@ -52,11 +52,7 @@ func (r *Room) Objections(v View, b *Booking) (all []Objection, _ error) {
 	if err := cmp.Or(errJourneys, errCompany); err != nil {
 		return nil, err
 	}
-	all = slices.Concat(all, r.changesOfHome(b), journeys, company)
-	if from := b.spareFrom(v); !from.IsZero() {
-		words := "They have somewhere else to live from " + from.Long() + "."
-		all = append(all, Objection{Cause: CauseLeaving, Words: words, key: "leaving " + from.String()})
-	}
+	all = slices.Concat(all, r.changesOfHome(b), journeys, company, b.leavingEarly(v))
 	if c := b.overwritten(); c != nil {
 		words := "2 changes of dates were agreed on different computers. The booking has the older one (" + b.Dates.String() +
 			"). The newer one was " + c.Facts.Dates.String() + ". Ask the host which is right."
@@ -387,4 +383,14 @@ func wasRedirected(v View, pairing ID, since Instant) (bool, error) {
 	}
 	untold, err := unaccepted(v, p.ID, p.Facts.GuestOrg, []ID{p.Facts.Arrival}, []Objection{{key: unnamedKey, arose: since}})
 	return len(untold) == 0, err
+}
+
+// leavingEarly objects to nights that the guests no longer need.
+func (b *Booking) leavingEarly(v View) []Objection {
+	from := b.spareFrom(v)
+	if from.IsZero() {
+		return nil
+	}
+	words := "They have somewhere else to live from " + from.Long() + "."
+	return []Objection{{Cause: CauseLeaving, Words: words, key: "leaving " + from.String()}}
 }

@@ -40,34 +40,34 @@ type cli struct {
 		List      importListCmd      `cmd:"" help:"List the imports that you can undo on this computer."`
 		Withdraw  importWithdrawCmd  `cmd:"" help:"Stop searching for beds and volunteers for the people that one import added, and withdraw the unanswered requests."`
 	} `cmd:"" group:"work" help:"Import people, rooms, arrivals, stays, offers or the directory from CSV or XLSX, or replies to emails."`
-	Appeal   appealCmd      `cmd:"" group:"work" help:"Save a poster, web page or email that asks your staff for rooms and help."`
-	Support  supportPageCmd `cmd:"" name:"support-page" group:"work" help:"Save a web page from which any international colleague can ask for support."`
-	Rooms    roomsCmd       `cmd:"" group:"work" help:"List rooms."`
-	Room     roomCmd        `cmd:"" group:"work" help:"Show a room."`
-	Search   searchCmd      `cmd:"" group:"work" help:"Find available rooms."`
-	Arrivals arrivalsCmd    `cmd:"" group:"work" help:"List arrivals."`
-	Arrival  arrivalCmd     `cmd:"" group:"work" help:"Show or correct an arrival’s details, or merge duplicate records."`
-	Arrived  arrivedCmd     `cmd:"" group:"work" help:"Record that people arrived and were met on their planned dates."`
-	Left     leftCmd        `cmd:"" group:"work" help:"Record that people left their rooms on their planned dates."`
-	Close    closeCmd       `cmd:"" group:"work" help:"Record that someone is no longer coming or has left the trust, and cancel their requests, future bookings and volunteer support."`
-	Arranged arrangedCmd    `cmd:"" group:"work" help:"Record a bed or pickup arranged outside Settle."`
-	Reopen   reopenCmd      `cmd:"" group:"work" help:"Reopen an arrival's record after it has been closed."`
-	Move     moveCmd        `cmd:"" group:"work" help:"Move an arrival’s record to another trust."`
-	Held     heldCmd        `cmd:"" group:"work" help:"Save everything Settle holds about a person, for a subject access request."`
-	Erase    eraseCmd       `cmd:"" group:"work" help:"Erase a person’s details from every computer. This cannot be undone."`
-	Place    placeCmd       `cmd:"" group:"work" help:"Suggest rooms for several arrivals at once, and send requests to the hosts."`
-	Calls    callsCmd       `cmd:"" group:"work" help:"Show hosts' answers to requests sent with settlectl place. You can also confirm bookings or stop searches."`
-	Bookings bookingsCmd    `cmd:"" group:"work" help:"List bookings."`
-	Booking  bookingCmd     `cmd:"" group:"work" help:"Show a booking."`
-	Book     bookCmd        `cmd:"" group:"work" help:"Request a room, answer a request or manage a stay."`
-	Pays     paysCmd        `cmd:"" group:"work" help:"Show or set who usually pays the rent for your trust’s new colleagues."`
-	Owed     owedCmd        `cmd:"" group:"work" help:"List or export what your trust owes each host for a month."`
-	Notices  noticesCmd     `cmd:"" group:"work" help:"Show which hosts and volunteers have been notified, and which of them you need to phone."`
-	Told     toldCmd        `cmd:"" group:"work" help:"Record that you have phoned a host or volunteer."`
-	Thank    thankCmd       `cmd:"" group:"work" help:"Draft an email to thank a host or volunteer."`
-	Note     noteCmd        `cmd:"" group:"work" help:"Add a note or reminder about a guest or member, or change one."`
-	Notes    notesCmd       `cmd:"" group:"work" help:"List notes and reminders, starting with the newest."`
-	Today    todayCmd       `cmd:"" group:"work" help:"Show your tasks, starting with today's."`
+	Appeal   appealCmd   `cmd:"" group:"work" help:"Save a poster, web page or email that asks your staff for rooms and help."`
+	Support  supportCmd  `cmd:"" name:"support-page" group:"work" help:"Save a web page from which any international colleague can ask for support."`
+	Rooms    roomsCmd    `cmd:"" group:"work" help:"List rooms."`
+	Room     roomCmd     `cmd:"" group:"work" help:"Show a room."`
+	Search   searchCmd   `cmd:"" group:"work" help:"Find available rooms."`
+	Arrivals arrivalsCmd `cmd:"" group:"work" help:"List arrivals."`
+	Arrival  arrivalCmd  `cmd:"" group:"work" help:"Show or correct an arrival’s details, or merge duplicate records."`
+	Arrived  arrivedCmd  `cmd:"" group:"work" help:"Record that people arrived and were met on their planned dates."`
+	Left     leftCmd     `cmd:"" group:"work" help:"Record that people left their rooms on their planned dates."`
+	Close    closeCmd    `cmd:"" group:"work" help:"Record that someone is no longer coming or has left the trust, and cancel their requests, future bookings and volunteer support."`
+	Arranged arrangedCmd `cmd:"" group:"work" help:"Record a bed or pickup arranged outside Settle."`
+	Reopen   reopenCmd   `cmd:"" group:"work" help:"Reopen an arrival's record after it has been closed."`
+	Move     moveCmd     `cmd:"" group:"work" help:"Move an arrival’s record to another trust."`
+	Held     heldCmd     `cmd:"" group:"work" help:"Save everything Settle holds about a person, for a subject access request."`
+	Erase    eraseCmd    `cmd:"" group:"work" help:"Erase a person’s details from every computer. This cannot be undone."`
+	Place    placeCmd    `cmd:"" group:"work" help:"Suggest rooms for several arrivals at once, and send requests to the hosts."`
+	Calls    callsCmd    `cmd:"" group:"work" help:"Show hosts' answers to requests sent with settlectl place. You can also confirm bookings or stop searches."`
+	Bookings bookingsCmd `cmd:"" group:"work" help:"List bookings."`
+	Booking  bookingCmd  `cmd:"" group:"work" help:"Show a booking."`
+	Book     bookCmd     `cmd:"" group:"work" help:"Request a room, answer a request or manage a stay."`
+	Pays     paysCmd     `cmd:"" group:"work" help:"Show or set who usually pays the rent for your trust’s new colleagues."`
+	Owed     owedCmd     `cmd:"" group:"work" help:"List or export what your trust owes each host for a month."`
+	Notices  noticesCmd  `cmd:"" group:"work" help:"Show which hosts and volunteers have been notified, and which of them you need to phone."`
+	Told     toldCmd     `cmd:"" group:"work" help:"Record that you have phoned a host or volunteer."`
+	Thank    thankCmd    `cmd:"" group:"work" help:"Draft an email to thank a host or volunteer."`
+	Note     noteCmd     `cmd:"" group:"work" help:"Add a note or reminder about a guest or member, or change one."`
+	Notes    notesCmd    `cmd:"" group:"work" help:"List notes and reminders, starting with the newest."`
+	Today    todayCmd    `cmd:"" group:"work" help:"Show your tasks, starting with today's."`
 
 	Volunteers volunteersCmd `cmd:"" group:"welcome" help:"List the most suitable volunteers for someone, and show why each one is suggested."`
 	Match      matchCmd      `cmd:"" group:"welcome" help:"Suggest volunteers for several people at once, then ask each volunteer in turn."`

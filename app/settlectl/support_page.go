@@ -10,13 +10,13 @@ import (
 	"settle.example/settle/marketplace/sqlite"
 )
 
-// supportPageCmd saves the page for colleagues who are already here.
-type supportPageCmd struct {
+// supportCmd saves the page for colleagues who are already here.
+type supportCmd struct {
 	Out string `required:"" placeholder:"FILE" type:"path" help:"The .html file to save."`
 }
 
 // Run saves it.
-func (c *supportPageCmd) Run(e *env) error {
+func (c *supportCmd) Run(e *env) error {
 	if !slices.Contains([]string{".html", ".htm"}, strings.ToLower(filepath.Ext(c.Out))) {
 		return marketplace.Errorf(marketplace.Invalid, "The support page is a web page. End the file’s name with .html.")
 	}

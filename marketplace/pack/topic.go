@@ -168,7 +168,7 @@ var Topics = []Topic{
 	{Key: "safeguarding", Page: pageNone, Heading: "Safeguarding contact", Hint: "Say in English how to contact your " +
 		"safeguarding team. Staff see this when they report an incident. It does not appear in packs."},
 	{Key: marketplace.TopicWhenPaid, Page: pageNone, Heading: "When hosts are paid", Hint: "Write one sentence in English, such as " +
-		"“We pay each month’s rent on the 26th of the next month.” Hosts see it beside the rent."},
+		"“We pay each month’s rent on the 26th of the next month.” Hosts see it beside the rent, without any links."},
 }
 
 // TopicOf returns the topic with a key.

@@ -357,3 +357,15 @@ func TestAGuestWhoIsUnsafeInAHomeBeforeItsFirstNightIsMovedToday(t *testing.T) {
 	expect.Equal(t, forToday[0].Title, "Adaeze Nwosu needs to move to another room")
 	expect.Contains(t, forToday[0].Detail, "in private today")
 }
+
+func TestAnOutOfDatePackIsNamedBeforeOtherUpdates(t *testing.T) {
+	p := newPlan(t)
+	p.onDay(-10)
+	for _, step := range sure(p.lead.Journey(t.Context(), p.guest)).Steps {
+		if step.Due < p.dates.From {
+			p.do(p.lead, new(sure(p.lead.Journey(t.Context(), p.guest))).Tick(step.Key, m.StepDone, 0))
+		}
+	}
+	p.landsOn(1)
+	expect.Contains(t, shown(t, p.lead, today.Query{Kind: m.TaskJourneySteps}), "Adaeze Nwosu: Send the arrival pack. Send an update")
+}

@@ -76,10 +76,11 @@ func (r *reader) addSteps(j *marketplace.Journey, steps []*marketplace.PlannedSt
 	}
 }
 
-// stepToName prefers a step whose details have changed, then the pack, then a required step, then the oldest.
+// stepToName prefers a pack, then another step, whose details have changed. Then comes an unsent pack, then a required step, then the oldest.
 func (r *reader) stepToName(j *marketplace.Journey, steps []*marketplace.PlannedStep) *marketplace.PlannedStep {
 	place := func(s *marketplace.PlannedStep) int {
-		return slices.Index([]bool{r.isLastMinute(j, s), s.Changed != "", s.Key == marketplace.StepPack, s.Floor, true}, true)
+		isPack, hasChanged := s.Key == marketplace.StepPack, s.Changed != ""
+		return slices.Index([]bool{r.isLastMinute(j, s), hasChanged && isPack, hasChanged, isPack, s.Floor, true}, true)
 	}
 	return slices.MinFunc(steps, func(x, y *marketplace.PlannedStep) int { return place(x) - place(y) })
 }

@@ -178,8 +178,8 @@ func (s *screen) Closed() {
 	s.saveAll()
 }
 
-// Resumed implements [ui.Resumer].
-func (s *screen) Resumed() { s.closed = false }
+// Resumed implements [ui.Resumer]. What was finished is a copy, whose dates may have been changed on another page.
+func (s *screen) Resumed() { s.closed, s.finished = false, nil }
 
 // Shared implements [ui.Sharer].
 func (s *screen) Shared(now ui.Sharing) {

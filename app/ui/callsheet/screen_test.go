@@ -277,6 +277,20 @@ func TestABookingToCheckNeedsItsOwnTickAndThePacksComeNext(t *testing.T) {
 	}
 }
 
+func TestAFinishedBookingsDatesAreNotKeptForAnotherVisit(t *testing.T) {
+	o := newOffice(t)
+	o.accepting()
+	dates := o.accepted[1].Dates.String()
+	o.accepted = o.accepted[1:2]
+	o.show(page)
+	o.accepted = nil
+	o.keys("c")
+	o.reload()
+	o.wants(dates)
+	uitest.Return(o.screen)
+	uitest.Lacks(t, o.Page(), dates)
+}
+
 func TestTwoHostsForOneGuestAreNeverConfirmedTogether(t *testing.T) {
 	o := newOffice(t)
 	o.accepting()

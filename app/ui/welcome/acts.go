@@ -210,7 +210,7 @@ func (s *screen) withdraw(g group, title, verb string) {
 	}
 	ui.ActForm{
 		Title: title, Body: body, Verb: verb,
-		Toast: "The volunteer will see that their help is no longer needed.", Fields: []*xwidget.Field{xwidget.NewField("Reason", "", reason)},
+		Toast: "This help has been cancelled. Check Home in case you need to tell the volunteer.", Fields: []*xwidget.Field{xwidget.NewField("Reason", "", reason)},
 		Command: func() marketplace.Command {
 			return g.command(func(id marketplace.ID) marketplace.Command {
 				if reasons[reason.Selected] == marketplace.ReasonNotSuitable {

@@ -55,6 +55,7 @@ var (
 	_ optional.AreaMismatches = data{}
 	_ optional.RoomsOver      = data{}
 	_ optional.ClosedNights   = data{}
+	_ optional.Bookings       = data{}
 	_ optional.FollowUps      = data{}
 	_ optional.Guardians      = data{}
 	_ optional.Arrival        = data{}

@@ -35,10 +35,15 @@ type Journey interface {
 	Journey(ctx context.Context, id marketplace.ID) (marketplace.Journey, error)
 }
 
+// Bookings lists bookings.
+type Bookings interface {
+	Bookings(ctx context.Context, f marketplace.BookingFilter) ([]marketplace.BookingRow, error)
+}
+
 // FollowUps gives the calls and confirmations that wait for a lead.
 type FollowUps interface {
+	Bookings
 	CallsToMake(ctx context.Context) (int, error)
-	Bookings(ctx context.Context, f marketplace.BookingFilter) ([]marketplace.BookingRow, error)
 }
 
 // ClosedNights gives the nights that hosts do not offer.

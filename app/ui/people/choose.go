@@ -1,37 +1,68 @@
 package people
 
 import (
+	"cmp"
 	"context"
+	"math"
 
 	"settle.example/settle/app/internal/deskwork"
+	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
 )
 
 // peopleSuggested is how many names a search offers.
 const peopleSuggested = 30
 
-// chooseReported asks who a new incident is about: a member, or an arrival.
-func (s *screen) chooseReported() {
-	var filter marketplace.ArrivalFilter
-	if !s.coordinates() {
-		filter.Org = s.desk.Me().Org
+// reportable is who a new incident can be about, apart from members.
+type reportable struct {
+	arrivals []marketplace.ArrivalRow
+	stays    []marketplace.BookingRow
+}
+
+func (s *screen) readReportable(ctx context.Context, org string) (r reportable, err error) {
+	r.arrivals, err = s.source.Arrivals(ctx, marketplace.ArrivalFilter{Org: org})
+	source, hasBookings := s.source.(optional.Bookings)
+	if err != nil || !hasBookings {
+		return r, err
 	}
-	deskwork.Load(s.desk, &s.opening, func(ctx context.Context) ([]marketplace.ArrivalRow, error) {
-		return s.source.Arrivals(ctx, filter)
-	}, func(arrivals []marketplace.ArrivalRow) {
-		options := s.otherMembers()
-		for _, a := range arrivals {
-			if a.Name != "" {
+	open := []marketplace.BookingState{marketplace.StateConfirmed, marketplace.StateArrived}
+	r.stays, err = source.Bookings(ctx, marketplace.BookingFilter{GuestOrg: org, States: open, Limit: math.MaxInt32})
+	return r, err
+}
+
+// chooseReported asks who a new incident is about. A guest is offered with each of her homes, whose form asks whether it
+// is about her or the host. A report on her alone would stop nobody if she is afraid there.
+func (s *screen) chooseReported() {
+	var org string
+	if !s.coordinates() {
+		org = s.desk.Me().Org
+	}
+	read := func(ctx context.Context) (reportable, error) { return s.readReportable(ctx, org) }
+	deskwork.Load(s.desk, &s.opening, read, func(r reportable) {
+		options, isStay, hasStay := s.otherMembers(), map[marketplace.ID]bool{}, map[marketplace.ID]bool{}
+		for _, b := range r.stays {
+			isStay[b.Booking], hasStay[b.Arrival] = true, true
+			home := cmp.Or(b.HostName, b.RoomTitle) + ", from " + b.Dates.From.Short()
+			options = append(options, xwidget.Option{Value: b.Booking.String(), Label: cmp.Or(b.Sharers, b.Guest), Note: "Guest of " + home})
+		}
+		for _, a := range r.arrivals {
+			if a.Name != "" && !hasStay[a.Arrival] {
 				options = append(options, xwidget.Option{Value: a.Arrival.String(), Label: a.Name, Note: "Arrival, " + a.At.Date().Long()})
 			}
 		}
-		s.choosePerson("Report a problem", "Who is it about?", "If it happened during a stay or a match, record it from that "+
-			"booking or match instead. The guest’s leads can then read it.", options,
-			func(id marketplace.ID, _ string) { s.report(id) })
+		const hint = "If a guest does not feel safe in their room, select the guest. For a problem with a volunteer’s help, use that match instead."
+		s.choosePerson("Report a problem", "Who is it about?", hint, options, func(id marketplace.ID, _ string) {
+			if isStay[id] {
+				s.report(safety.Report{Booking: id})
+			} else {
+				s.report(safety.Report{Person: id})
+			}
+		})
 	})
 }
 

@@ -80,9 +80,9 @@ func (t *incidents) show(text string) fyne.CanvasObject {
 	return t.card
 }
 
-// report records an incident about a member or an arrival, and opens it.
-func (s *screen) report(about marketplace.ID) {
-	safetyforms.Report(s.desk, s.source, safety.Report{Person: about}, func(id marketplace.ID) {
+// report records an incident about a member, an arrival or a stay, and opens it.
+func (s *screen) report(about safety.Report) {
+	safetyforms.Report(s.desk, s.source, about, func(id marketplace.ID) {
 		s.desk.Go(ui.ToID(ui.PageIncident, id))
 	})
 }

@@ -24,6 +24,7 @@ type scheme struct {
 	lead, otherLead, host, otherHost, volunteer *markettest.Device
 	members                                     []marketplace.MemberRow
 	room, guest                                 marketplace.ID
+	stays                                       []marketplace.BookingRow
 }
 
 func newScheme(t *testing.T) *scheme {
@@ -47,6 +48,11 @@ type schemeData struct {
 	*fake
 	safety.Source
 	guest marketplace.ID
+	stays []marketplace.BookingRow
+}
+
+func (d schemeData) Bookings(context.Context, marketplace.BookingFilter) ([]marketplace.BookingRow, error) {
+	return d.stays, nil
 }
 
 func (d schemeData) Arrivals(context.Context, marketplace.ArrivalFilter) ([]marketplace.ArrivalRow, error) {
@@ -63,7 +69,7 @@ func (w *scheme) at(t *testing.T, who *markettest.Device, r ui.Route) *uitest.De
 	t.Helper()
 	d := uitest.New(t)
 	d.Person.Actor, d.Time = who.View().Actor(), w.Now()
-	s := people.New(d, schemeData{&fake{members: w.members, orgs: market().orgs}, who, w.guest}, r)
+	s := people.New(d, schemeData{&fake{members: w.members, orgs: market().orgs}, who, w.guest, w.stays}, r)
 	if r.Page == ui.PageIncident {
 		s = people.NewIncident(d, who, r)
 	}
@@ -256,6 +262,27 @@ func TestAnIncidentIsRecordedAboutAnArrival(t *testing.T) {
 	x, err := safety.IncidentByID(w.lead.View(), d.Routes[0].ID)
 	expect.NoError(t, err)
 	expect.Equal(t, x.Guests, []marketplace.ID{w.guest})
+}
+
+func TestChoosingAFrightenedGuestStopsHerHost(t *testing.T) {
+	w := newScheme(t)
+	booking := w.lead.Booked(w.host, w.room, w.guest, w.Stay(1, 28))
+	w.stays = []marketplace.BookingRow{{Booking: booking, Arrival: w.guest, Guest: "Grace Guest", HostName: "Hana Host", Dates: w.Stay(1, 28)}}
+	d := w.at(t, w.lead, tabNamed("incidents"))
+	uitest.Press(t, d, "Report a problem")
+	who := at[*xwidget.Lookup](t, d, "Who is it about?")
+	found := who.Suggest("grace")
+	expect.Len(t, found, 1)
+	expect.Contains(t, found[0].Note, "Guest of Hana Host")
+	who.SetChosen(found[0])
+	say(d)
+	uitest.Wants(t, lastDialog(d).Content, "The host or room: Hana Host", "The guest: ")
+	at[*xwidget.Select](t, d, "Type of problem").SetValue("safety")
+	at[*xwidget.TextField](t, d, "What happened?").SetText("She is afraid of her host.")
+	say(d)
+	displaced, err := safety.DisplacedGuests(w.lead.View())
+	expect.NoError(t, err)
+	expect.Len(t, displaced, 1)
 }
 
 func TestAHostWhoIsALeadSeesNothingAboutHerself(t *testing.T) {

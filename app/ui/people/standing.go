@@ -72,7 +72,7 @@ func (s *screen) standingParts(person marketplace.ID, name string, p standing, d
 		return parts
 	}
 	acts := xwidget.Flow(look.Space8)
-	d.add(acts, xwidget.Secondary, "Report a problem", func() { s.report(person) })
+	d.add(acts, xwidget.Secondary, "Report a problem", func() { s.report(safety.Report{Person: person}) })
 	switch {
 	case p.stop == nil:
 		d.add(acts, xwidget.Secondary, "Stop placements", func() { safetyforms.Stop(s.desk, person, name, nil) })

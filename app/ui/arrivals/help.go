@@ -16,11 +16,11 @@ func (s *screen) Help() []ui.HelpSection {
 			"In the week before and the week after someone arrives, it counts straight away."},
 	}
 	return rolehelp.For(s.desk, forAll, []ui.HelpSection{
-		{Heading: "Other lists", Body: "“Needs something” shows only the people who have something missing or late, " +
+		{Heading: "Other lists", Body: "“Needs something” shows only the people who have something due or late, " +
 			"with their late steps and requests for help. “Everyone” includes past arrivals. You can also select a month."},
 		{Heading: "Hand over before you go on leave", Body: "In “Expected and staying”, change “Any lead” to your name. " +
 			"Tick “Select all”, then select “Assign team”. Choose the role “Recruitment lead” and the colleague who will cover for you. " +
-			"If you are also someone’s pastoral contact, assign that role too. When you return, assign the same people to yourself."},
+			"If you are also someone’s pastoral contact, assign that role too. Open each incident that you own, and select “Pass to someone else”. When you return, assign the same people to yourself."},
 		{Heading: "Selecting people", Body: "Tick a box, or press Space on a row. Hold Shift to tick several rows at once. " +
 			"To select everyone on a flight, search for the flight number and tick “Select all”. " +
 			"Select a name, or press Enter, to open that person’s page."},

@@ -3,7 +3,6 @@ package people
 import (
 	"cmp"
 	"context"
-	"math"
 
 	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/internal/optional"
@@ -31,7 +30,7 @@ func (s *screen) readReportable(ctx context.Context, org string) (r reportable, 
 		return r, err
 	}
 	open := []marketplace.BookingState{marketplace.StateConfirmed, marketplace.StateArrived}
-	r.stays, err = source.Bookings(ctx, marketplace.BookingFilter{GuestOrg: org, States: open, Limit: math.MaxInt32})
+	r.stays, err = source.Bookings(ctx, marketplace.BookingFilter{GuestOrg: org, States: open})
 	return r, err
 }
 

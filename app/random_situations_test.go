@@ -179,8 +179,13 @@ func (u *randomUser) suggest(c m.Command) {
 	ui.WayButtons(u.shell, []m.Way{{Label: "Continue", Do: c, Open: true}})[0].(*xwidget.Button).OnTapped()
 }
 
+// addReminder returns the last reminder again if the other computer has since erased its person, as a stale task would.
 func (u *randomUser) addReminder() m.ID {
-	return u.act(diary.Add{About: u.subject, Text: "Ask about the flight", Due: m.DateOf(u.now())})
+	receipt, err := u.store.Do(u.t.Context(), diary.Add{About: u.subject, Text: "Ask about the flight", Due: m.DateOf(u.now())})
+	if m.CodeOf(err) != m.Refused || u.reminder.IsZero() {
+		u.reminder = must(receipt, err).Began[0]
+	}
+	return u.reminder
 }
 
 // act runs a command on the user's computer, and returns the first record that it creates.

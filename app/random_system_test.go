@@ -50,6 +50,7 @@ type randomUser struct {
 	files, pastes []string
 	tried         map[string]bool // see kindOf
 	subject       marketplace.ID  // of the last route
+	reminder      marketplace.ID  // see addReminder
 	opener        string          // the kind of the last control tried on the page itself
 	barriers      []string        // to using the keyboard
 	round         int

@@ -362,7 +362,7 @@ func TestAnOutOfDatePackIsNamedBeforeOtherUpdates(t *testing.T) {
 	p := newPlan(t)
 	p.onDay(-10)
 	for _, step := range sure(p.lead.Journey(t.Context(), p.guest)).Steps {
-		if step.Due < p.dates.From {
+		if step.Due < p.dates.From && !strings.HasPrefix(step.Key, "bed_") { // the booking ticks those
 			p.do(p.lead, new(sure(p.lead.Journey(t.Context(), p.guest))).Tick(step.Key, m.StepDone, 0))
 		}
 	}

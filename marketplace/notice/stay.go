@@ -123,6 +123,14 @@ func (n *Notice) rows() payment.Proposal {
 	return p
 }
 
+// paysInSentences has the same sums as [Notice.rows].
+func (n *Notice) paysInSentences() string {
+	if n.Stay == nil || !n.FirstNight.Undecided {
+		return n.Pays
+	}
+	return strings.Join(n.Stay.Of(n.folded().AsAgreed().AsLanded(n.FirstNight)).ForReader(true), " ")
+}
+
 func (n *Notice) priced(stay payment.Stay, b *marketplace.Booking) payment.Proposal {
 	if n.change == (Change{}) {
 		return payment.Proposal{Rows: stay.Rows(payment.ToHost)}

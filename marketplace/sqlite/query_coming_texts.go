@@ -275,6 +275,9 @@ func (s *taskSource) GuestShare(booking, guest marketplace.ID) marketplace.Pence
 	if s.keep(err); !pay.Recorded() {
 		return 0
 	}
+	if _, b := s.Booking(booking); b != nil && b.State == marketplace.StateConfirmed {
+		pay = pay.Of(b.AsLanded(b.FirstNight(s.View())))
+	}
 	_, own := pay.For(guest).Parts()
 	return own.Rent
 }

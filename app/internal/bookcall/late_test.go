@@ -51,7 +51,10 @@ func TestIfTheCallIsIgnoredEverySumCountsFromTheLanding(t *testing.T) {
 	for _, want := range []string{trustPays, guestPays, rentStarts, "Booked from: Thursday 11 March"} {
 		expect.Contains(t, toHost, want)
 	}
-	expect.Lacks(t, uitest.Said(bookcall.Script(n.Script(now))), "£180")
+	for _, byPhone := range []string{uitest.Said(bookcall.Script(n.Script(now))), n.ToPassOn()} {
+		expect.Contains(t, byPhone, "for 7 nights")
+		expect.Lacks(t, byPhone, "£180")
+	}
 
 	guide, err := pack.Read(t.Context(), o.helen.Store, o.stay.Arrival, o.Now)
 	expect.NoError(t, err)

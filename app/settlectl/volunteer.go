@@ -114,8 +114,11 @@ func (e *env) daysAway(typed string) (days marketplace.Range, err error) {
 	if days.From, err = e.date(first); err == nil {
 		days.To, err = e.date(last)
 	}
+	if err != nil {
+		return days, marketplace.Errorf(marketplace.Invalid, "Check --away: %v.", err)
+	}
 	days.To++
-	return days, err
+	return days, nil
 }
 
 // readJob sets a staff group and a workplace from the flags that were given. An empty one clears the value.

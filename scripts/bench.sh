@@ -73,6 +73,7 @@ beside marketplace/sqlite 'Benchmark(Act|Import|Match|Rebuild)$'
 measure marketplace/sqlite 'BenchmarkReplies$' -benchtime 1x
 measure marketplace/sqlite 'BenchmarkLetterSpace$' -count 1 -benchtime 1x
 measure app/internal/records 'BenchmarkImportStays$' -benchtime 1x
+measure app/internal/records 'BenchmarkImportRooms/new$' -benchtime 1x
 measure marketplace/intake/internal/shadowlist 'BenchmarkRead$' -benchtime 1x
 beside app/settlectl 'BenchmarkDemo$' -benchtime 1x
 OLD_SETTLECTL=$work/last-settlectl measure bench/growth 'BenchmarkGrowth$' -count 1 -benchtime 7x

@@ -1,11 +1,10 @@
 #!/usr/bin/env bash
 # Fails if a program written against the last release would no longer compile.
-# The tool is built once, into .bin. Listing the release's names compiles all of it, so clones share that list.
+# Listing the release's names compiles all of it, so clones share that list.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
 release=0f4e17d4
-version=v0.0.0-20261211212107-2c960c75c82f
 
 if ! git cat-file -e "$release^{commit}" 2>/dev/null; then
   echo "Exported names were NOT checked: this copy has no Git history back to $release. Use a full clone." >&2
@@ -13,16 +12,12 @@ if ! git cat-file -e "$release^{commit}" 2>/dev/null; then
   exit 0
 fi
 module=$(go list -m)
-tool=$PWD/.bin/apidiff-$version
-released=${XDG_CACHE_HOME:-$HOME/.cache}/settle-build/apidiff-$version-$release.api
+tool=$(scripts/tools.sh apidiff)
+released=${XDG_CACHE_HOME:-$HOME/.cache}/settle-build/${tool##*/}-$release.api
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-mkdir -p .bin "$(dirname "$released")"
+mkdir -p "$(dirname "$released")"
 
-if [ ! -x "$tool" ]; then
-  GOBIN=$work go install "golang.org/x/exp/cmd/apidiff@$version"
-  mv "$work/apidiff" "$tool"
-fi
 if [ ! -s "$released" ]; then
   git archive "$release" | tar -x -C "$work"
   (cd "$work" && "$tool" -m -w released.api "$module")

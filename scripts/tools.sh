@@ -1,20 +1,43 @@
 #!/usr/bin/env bash
-# Builds the pinned lint tool into .bin once, and prints its path.
+# Builds a pinned tool into .bin once, and prints its path. The first time takes a few minutes on a new machine.
 #
-# It is built from source with the Go at hand, which takes a few minutes the
-# first time on a new machine and nothing after that.
+#   scripts/tools.sh golangci-lint|apidiff|all
 set -euo pipefail
 cd "$(dirname "$0")/.."
+# shellcheck source=scripts/flags.sh
+. scripts/flags.sh
 
-version=v2.15.0
-tool=$PWD/.bin/golangci-lint-$version
+build=$(mktemp -d)
+trap 'rm -rf "$build"' EXIT
 
-if [ ! -x "$tool" ]; then
-  printf 'Building golangci-lint %s into .bin (a few minutes, once).\n' "$version" >&2
-  build=$(mktemp -d)
-  trap 'rm -rf "$build"' EXIT
-  GOBIN=$build go install "github.com/golangci/golangci-lint/v2/cmd/golangci-lint@$version"
-  mkdir -p .bin
-  mv "$build/golangci-lint" "$tool"
-fi
-printf '%s\n' "$tool"
+# install_tool PACKAGE VERSION tries 3 times, because one dropped download among hundreds stops Go.
+install_tool() {
+  local name=${1##*/} tries=1
+  local tool=$PWD/.bin/$name-$2
+  if [ ! -x "$tool" ]; then
+    printf 'Building %s %s into .bin (once).\n' "$name" "$2" >&2
+    until GOBIN=$build go install "$1@$2"; do
+      ((tries++ < 3)) || exit 1
+      sleep 10
+    done
+    mkdir -p .bin
+    mv "$build/$name" "$tool"
+  fi
+  printf '%s\n' "$tool"
+}
+
+linter() { install_tool github.com/golangci/golangci-lint/v2/cmd/golangci-lint v2.15.0; }
+apidiff() { install_tool golang.org/x/exp/cmd/apidiff v0.0.0-20261211212107-2c960c75c82f; }
+
+case ${1:-golangci-lint} in
+  golangci-lint) linter ;;
+  apidiff) apidiff ;;
+  all)
+    linter
+    apidiff
+    ;;
+  *)
+    echo "No such tool: $1" >&2
+    exit 2
+    ;;
+esac

@@ -19,7 +19,7 @@ cd "$(dirname "$0")/.."
 
 runs=${RUNS:-3}
 out=${OUT:-docs/bench.md}
-release=64b746ee
+release=0f4e17d4
 last=.bin/$release # a fixed path keeps its build in Go's cache
 raw=bin/bench.txt
 failed=0

@@ -54,7 +54,7 @@ func (p *Pack) cost(isTotal bool) []string {
 		lines[0] += ", plus a " + payment.Pounds(deposit) + " deposit"
 	}
 	if slices.ContainsFunc(p.stays, func(s stay) bool { return s.People > 1 && rent > 0 || s.room.ProbablyTenancy() }) {
-		lines = append(lines, "This could go up.")
+		lines = append(lines, "Your rent could go up.")
 	}
 	return lines
 }

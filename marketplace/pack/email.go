@@ -110,7 +110,7 @@ func (p *Pack) bill() (all layout.Email) {
 			terms = append(terms, layout.Row(row))
 		}
 		all = append(all, layout.Part{Terms: terms}, layout.Part{Text: s.openPayment()})
-		if s.ArrivedOn.IsZero() && s.People == 1 && marketplace.FirstNightFor(s.Dates, &p.Journey).Undecided {
+		if s.undecided {
 			all = append(all, layout.Part{Text: "These dates may change. Your nights count from when you move in."})
 		}
 	}

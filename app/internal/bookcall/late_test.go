@@ -106,3 +106,32 @@ func TestAnotherRoomForALateGuestGetsAllHerPaidNights(t *testing.T) {
 	trust, guest := o.whoPays(o.booking).Parts()
 	expect.Equal(t, []m.Pence{trust.Rent, guest.Rent}, []m.Pence{360_00, 0})
 }
+
+func TestSharersPacksCountFromTheLandingOnlyIfBothAreLate(t *testing.T) {
+	const mayChange, bookedShare, shareFromLanding = "These dates may change", "£180", "£135"
+	o := newOffice(t)
+	o.sleeps = 2
+	o.room = o.addRoom(o.helen, o.addMember("Nora Field", "RA2"))
+	o.Do(o.helen, payment.SetDefault{Org: "RA2", From: m.DateOf(o.Now), Terms: m.PaymentTerms{Payer: m.PayerGuest}})
+	request := o.request()
+	request.Arrivals = append(request.Arrivals, o.addGuest("Bincy", "Thomas"))
+	o.Do(o.helen, m.BookByPhone{Request: request})
+	emailTo := func(guest m.ID) string {
+		p, err := pack.Read(t.Context(), o.helen.Store, guest, o.Now)
+		expect.NoError(t, err)
+		_, text := p.Mailto()
+		return text
+	}
+
+	o.delay(7)
+	for _, guest := range request.Arrivals {
+		expect.Contains(t, emailTo(guest), bookedShare)
+		expect.Lacks(t, emailTo(guest), mayChange)
+	}
+	o.stay.Arrival = request.Arrivals[1]
+	o.delay(7)
+	for _, guest := range request.Arrivals {
+		expect.Contains(t, emailTo(guest), shareFromLanding)
+		expect.Contains(t, emailTo(guest), mayChange)
+	}
+}

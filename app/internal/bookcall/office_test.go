@@ -23,21 +23,19 @@ type office struct {
 	helen         *storetest.Computer
 	room, booking m.ID
 	stay          listing.Stay
+	sleeps        int // in each room that is added
 	diskFull      bool
 }
 
 func newOffice(t *testing.T) *office {
 	ref, err := assets.Builtin()
 	expect.NoError(t, err)
-	o := &office{World: storetest.World{T: t, Now: time.Date(2027, time.March, 1, 9, 0, 0, 0, time.UTC), Tick: time.Minute}}
+	o := &office{World: storetest.World{T: t, Now: time.Date(2027, time.March, 1, 9, 0, 0, 0, time.UTC), Tick: time.Minute}, sleeps: 1}
 	founding := setup.Founding{System: "Trial", Person: "Helen Marsh", Org: "RA2", Roles: m.RoleLead | m.RoleCoordinator | m.RoleRegistrar, Rehearsal: true}
 	o.helen = o.Add(setup.Found(t.Context(), t.TempDir(), ref, founding, o.Options()))
 	o.room = o.addRoom(o.helen, o.addMember("Margaret Okafor", "RA2"))
 	o.stay.Dates = m.Range{From: m.DateOf(o.Now) + 10, To: m.DateOf(o.Now) + 38}
-	o.stay.Arrival = o.Do(o.helen, m.RecordArrival{
-		Facts:    m.ArrivalFacts{Org: "RA2", Group: "nurse", At: m.InstantOf(o.Now.AddDate(0, 0, 10)), Airport: "LHR", Nights: 28},
-		Personal: m.Personal{Given: "Ancy", Family: "Cherian", Phone: "07700 900063", Flight: "ZZ 313"},
-	}).Began[0]
+	o.stay.Arrival = o.addGuest("Ancy", "Cherian")
 	o.desk = uitest.New(t)
 	o.desk.Time, o.desk.Person.Actor = o.Now, o.helen.Actor
 	o.desk.Do = func(c m.Command) (m.Receipt, error) {
@@ -47,6 +45,13 @@ func newOffice(t *testing.T) *office {
 		return o.helen.Do(t.Context(), c)
 	}
 	return o
+}
+
+func (o *office) addGuest(given, family string) m.ID {
+	return o.Do(o.helen, m.RecordArrival{
+		Facts:    m.ArrivalFacts{Org: "RA2", Group: "nurse", At: m.InstantOf(o.Now.AddDate(0, 0, 10)), Airport: "LHR", Nights: 28},
+		Personal: m.Personal{Given: given, Family: family, Phone: "07700 900063", Flight: "ZZ 313"},
+	}).Began[0]
 }
 
 func (o *office) addMember(name, org string) m.ID {
@@ -60,7 +65,7 @@ func (o *office) addRoom(keeper *storetest.Computer, host m.ID) m.ID {
 	home := o.Do(keeper, m.AddHome{For: host, LodgerLimit: 2, Address: o.Now.Format("4") + " Invented Lane, Guildford"}).Began[0]
 	return o.Do(keeper, m.ListRoom{
 		Facts: m.RoomFacts{
-			Home: home, Outcode: "GU2", Cell: m.Cell{Lat: 5124, Lon: -60}, Area: "Guildford", Guests: 1, NoticeDays: 2, Bed: m.BedDouble,
+			Home: home, Outcode: "GU2", Cell: m.Cell{Lat: 5124, Lon: -60}, Area: "Guildford", Guests: o.sleeps, NoticeDays: 2, Bed: m.BedDouble,
 			Bathroom: m.BathroomShared, Shared: m.SharedYes, Household: m.Household{Adults: 2}, Guards: m.Furnished,
 		},
 		Safety: m.RoomSafety{VouchedBy: "Ward manager", Gas: checked, SmokeAlarm: checked, COAlarm: checked, Electrical: checked},

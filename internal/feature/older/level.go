@@ -19,8 +19,9 @@ const (
 	release8  Level = 8
 	release9  Level = 9
 	release10 Level = 10
+	release11 Level = 11
 
-	current = release10
+	current = release11
 )
 
 // keepsAwayMark is the text of a DeviceUpdated from 0.4.0 or later. Version 0.3.0 writes one, with no text.

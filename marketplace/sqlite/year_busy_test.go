@@ -26,7 +26,20 @@ var (
 )
 
 // TestBusyWeeks packs a year's events into a few days, so that features meet. Each history draws from every command, in a
-// random order, and compares the stores with the model in year_model_test.go.
+// random order, and compares the stores with the model in year_model_test.go. It promises that:
+//   - No bed has 2 guests, and nobody is newly tied to someone who is stopped or lacks a required approval.
+//   - After a stop, nothing new about the guest reaches that person's keys, pages or emails.
+//   - Once the leads have done their tasks, what each host, volunteer and guest believes is true, including each landing and
+//     each payer's share. TestListener tries a fortnight of failed plans, and every other history has no relay.
+//   - The trust's share that a host last heard is what the exports would pay, or she has heard that rent starts when her
+//     guest comes.
+//   - Pages, packs, hosts and drivers agree on beds, rooms and pickups, and Home's counts match their lists.
+//   - Nights and rent match who slept where, or a task names the difference.
+//   - Every night slept is counted, or a lead is asked before that rent is sent.
+//   - While a guest has any bed and nobody has heard from her since she landed, some lead's Home says so. No call assumes
+//     whose home she is in.
+//   - Every wish for help is arranged, withdrawn or listed.
+//   - Moving a guest between rooms of equal rent never changes what she or her trust pays. Each history ends with such moves.
 func TestBusyWeeks(t *testing.T) {
 	saved := playHistories(t, func(w *week, seed uint64) {
 		w.begin()

@@ -1,3 +1,5 @@
+//go:build trials
+
 package xwidget_test
 
 import (

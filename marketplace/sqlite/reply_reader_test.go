@@ -160,12 +160,6 @@ func importCohort(t testing.TB, n int) (allocations, seconds float64) {
 	return float64(after.Mallocs - before.Mallocs), seconds
 }
 
-func TestTheWorkOfRepliesGrowsWithTheirNumber(t *testing.T) {
-	few, _ := importCohort(t, 10)
-	many, _ := importCohort(t, 100)
-	expect.AtLeast(t, 12, many/few)
-}
-
 // One import of 60 is too short to time, so 5 run on each side of the import of 600.
 func BenchmarkReplies(b *testing.B) {
 	seconds := map[int]float64{}

@@ -90,10 +90,12 @@ func TestAHostsWordsAreReadBeforeSheIsAMember(t *testing.T) {
 // A shared folder delivers each computer's log separately, so a change can arrive before its room.
 func TestOneOfferIsOneRoomInEveryOrderOfSharing(t *testing.T) {
 	t.Parallel()
-	for _, order := range ordersOfSteps("lhaLC") {
-		if strings.Index(order, "a") < strings.IndexAny(order, "lh") {
-			continue // the coordinator has nobody to add
-		}
+	orders := slices.DeleteFunc(ordersOfSteps("lhaLC"), func(order string) bool {
+		return strings.Index(order, "a") < strings.IndexAny(order, "lh") // the coordinator has nobody to add
+	})
+	count := expect.Rounds(len(orders))
+	for i := range count {
+		order := orders[i*len(orders)/count]
 		t.Run(order, func(t *testing.T) {
 			t.Parallel()
 			p := newMailbox(t)

@@ -223,6 +223,13 @@ func (p *planner) readDays() {
 	p.told.Start = p.Days[DayStart]
 }
 
+// wentBackFrom reports whether the guest moved from a bed to an earlier one, which adds no booking to show the change.
+func (p *planner) wentBackFrom(b JourneyBed) bool {
+	return b.State == StateMoved && !b.LeftOn.IsZero() && p.anyBed(func(first JourneyBed) bool {
+		return first.Dates.From < b.Dates.From && !first.ArrivedOn.IsZero() && first.nights().To > b.LeftOn
+	})
+}
+
 func (p *planner) readBeds() (err error) {
 	p.beds = p.plan.heldBeds()
 	isFirm := func(b JourneyBed) bool { return b.State != StateAccepted && !(b.Stopped && b.ArrivedOn.IsZero()) }
@@ -230,7 +237,7 @@ func (p *planner) readBeds() (err error) {
 	onlyReplaced := !p.anyBed(func(b JourneyBed) bool { return isFirm(b) && (b.State != StateMoved || !b.LeftOn.IsZero()) })
 	for _, b := range p.beds {
 		p.StayEnds = max(p.StayEnds, b.nights().To)
-		if onlyReplaced || !isFirm(b) {
+		if onlyReplaced || !isFirm(b) || p.wentBackFrom(b) {
 			continue
 		}
 		p.told.LastBed, p.told.InAll = b.Booking, p.told.InAll+b.Dates.Nights()

@@ -244,6 +244,23 @@ var failedPlans = map[string]func(*mailing){
 		p.sendPack()
 		p.equal(p.packStatus(), m.StatusDone)
 	},
+	"going back to the first room on the day of a move reopens the pack": func(p *mailing) {
+		p.moveInWithPack()
+		home, moves := sure(p.host.RoomDetail(p.t.Context(), p.room)).Facts.Home, p.dates.From+7
+		p.do(p.host, m.ChangeHome{Home: home, LodgerLimit: 4})
+		other := p.do(p.host, room(func(l *m.ListRoom) { l.Facts.Home = home }))
+		next := p.do(p.lead, m.RequestBooking{Room: other, Arrivals: []m.ID{p.guest}, Dates: m.Range{From: moves, To: p.dates.To}, Instead: p.booking})
+		p.do(p.host, m.AcceptBooking{Booking: next})
+		p.do(p.lead, m.ConfirmBooking{Booking: next})
+		p.sendPack()
+		p.goTo(moves)
+		p.do(p.lead, m.MarkArrived{Booking: next, On: moves})
+		p.equal(p.packStatus(), m.StatusDone)
+		p.do(p.lead, m.MoveBooking{Booking: next, To: p.booking})
+		p.equal(p.journey(p.lead).Step(m.StepPack).Changed, "the bed has changed")
+		p.sendPack()
+		p.equal(p.packStatus(), m.StatusDone)
+	},
 	"upgrading reopens no pack": func(p *mailing) {
 		p.moveInWithPack()
 		p.do(p.lead, p.guestPays())

@@ -39,7 +39,7 @@ var planPhrases = []phrase{
 		regexp.QuoteMeta(m.JoinWords)+"|"+regexp.QuoteMeta(m.TakeOverWords)),
 	says("plan", planOn, `is confirmed|now confirmed|is going ahead|Confirmation: |Guest’s details: |have agreed to (be|meet)`),
 	says("plan", planOff, `been cancelled|have cancelled|withdrawn (this|our) request|request will not go ahead|Cancellation: |Withdrawn request: |`+
-		`request to .* has been (withdrawn|replaced)|no longer (expected|needs)|ended this match|One person fewer|Replaced by|replaces (this|these)|`+
+		`request to .* has been (withdrawn|replaced)|no longer (expected|needs|need this)|ended this match|One person fewer|Replaced by|replaces (this|these)|`+
 		`request has closed|booking has ended|has been removed`),
 	says("departure", "", `stay ended on (DAY)`),
 	says("change", changeClosed, `weekly rent stay as they were|have agreed to the change`),

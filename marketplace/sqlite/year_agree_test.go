@@ -148,7 +148,7 @@ func (w *week) bedless(g *weekGuest) []m.Range {
 		}
 		var booked []m.Range // in spite of her home, so a stop must not be taken to mean that she goes there
 		for _, b := range w.staysOf(g) {
-			stillThere := b.State.In(m.StateCancelled, m.StateNoShow) && !b.ArrivedOn.IsZero() && b.LeftOn.IsZero()
+			stillThere := b.State.In(m.StateCancelled, m.StateNoShow, m.StateConflict) && !b.ArrivedOn.IsZero() && b.LeftOn.IsZero()
 			barred := isFirm(b) && w.isBarred(b.room) // as in isUsable
 			if (w.isPromised(b) || stillThere) && (w.hostOf(b.room).stopped || barred) && b.Dates.From >= from {
 				booked = append(booked, b.Dates)

@@ -17,9 +17,10 @@ import (
 
 // visit is a trust's check of a person's house or, without one, of the person.
 type visit struct {
-	person *colleague
-	org    string
-	home   m.ID
+	person   *colleague
+	org      string
+	home     m.ID
+	district string // a room in another one is in another house
 }
 
 func (w *week) noteApproval(command m.Command) {
@@ -32,14 +33,14 @@ func (w *week) noteApproval(command m.Command) {
 	case safety.Approve:
 		who := w.person(c.People[0])
 		rooms := where(inOrder(w.rooms), func(r *m.Room) bool { return w.hostOf(r) == who })
-		w.visits[visit{who, who.org, m.ID{}}] = !c.Withdraw
+		w.visits[visit{who, who.org, m.ID{}, ""}] = !c.Withdraw
 		for _, r := range rooms {
-			w.visits[visit{who, who.org, r.Facts.Home}] = !c.Withdraw
+			w.visits[visit{who, who.org, r.Facts.Home, r.Facts.Outcode}] = !c.Withdraw
 		}
 		who.checksCarried = who.checksCarried || len(rooms) == 0
 	case m.ChangeRoles: // a trust's own checks count again if the person comes back to it
 		who := w.person(c.Person)
-		who.approved = who.approved || w.visits[visit{who, c.Org, m.ID{}}]
+		who.approved = who.approved || w.visits[visit{who, c.Org, m.ID{}, ""}]
 	case m.ChangeHome:
 		moved(c.Home)
 	case m.GiveAddress:
@@ -61,7 +62,7 @@ func (w *week) isBarred(r *m.Room) bool {
 	if w.required && (host.checksCarried || isClaimedByAnother(r)) {
 		return sure(w.coordinator.store.RoomDetail(w.t.Context(), r.ID)).Clearance.Barred()
 	}
-	return w.required && !w.visits[visit{host, host.org, r.Facts.Home}]
+	return w.required && !w.visits[visit{host, host.org, r.Facts.Home, r.Facts.Outcode}]
 }
 
 // isKept reports whether a lead has chosen to go ahead, and has not been asked again.
@@ -84,15 +85,15 @@ func (w *week) isQuestioned(agreement, guest m.ID, cause m.GapCause) bool {
 	return slices.ContainsFunc(all, func(o m.Objection) bool { return o.Cause == cause })
 }
 
-func (w *week) canDrive(p weekMatch) bool {
-	driver, guest := w.person(p.offer.Facts.Volunteer), p.Facts.Arrival
+func (w *week) canHelp(p weekMatch) bool {
+	helper, guest := w.person(p.offer.Facts.Volunteer), p.Facts.Arrival
 	switch {
-	case driver.stopped, driver.left, w.isQuestioned(p.ID, guest, m.CauseAway):
+	case helper.stopped, helper.left, w.isQuestioned(p.ID, guest, m.CauseAway):
 		return false
-	case driver.checksCarried:
+	case helper.checksCarried:
 		return !w.isQuestioned(p.ID, guest, m.CauseUnapproved)
 	}
-	return !w.required || w.visits[visit{driver, driver.org, m.ID{}}] || w.isKept(p.ID, guest)
+	return !w.required || w.visits[visit{helper, helper.org, m.ID{}, ""}] || w.isKept(p.ID, guest)
 }
 
 func outsideBeds(g *weekGuest) (all []m.Range) {
@@ -145,7 +146,7 @@ func (w *week) checkWhoHasADriver(desk *leadDesk, g *weekGuest, pack string) (dr
 	}) {
 		return nil, false
 	}
-	drivers = where(asked, func(p weekMatch) bool { return p.Facts.At == g.Facts.At && w.canDrive(p) })
+	drivers = where(asked, func(p weekMatch) bool { return p.Facts.At == g.Facts.At && w.canHelp(p) })
 	if met := strings.Contains(pack, "will meet you"); met != (len(drivers) > 0) {
 		w.breaks("agree", "the pack says that %s has a driver: %t", w.nameOf(g.ID), met)
 	}

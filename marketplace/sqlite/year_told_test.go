@@ -40,7 +40,7 @@ func (w *week) isToLand(g *weekGuest) bool { return isExpected(g) && g.Facts.At 
 func (w *week) pickups() []weekMatch {
 	return where(w.matches(), func(p weekMatch) bool {
 		return p.State == m.PairingAccepted && p.offer.Facts.Kind == m.OfferPickup && w.isToLand(w.guest(p.Facts.Arrival)) &&
-			w.canDrive(p)
+			w.canHelp(p)
 	})
 }
 
@@ -245,6 +245,9 @@ func (w *week) truthOfMatch(p weekMatch) belief {
 		}
 		return truth
 	case state == m.PairingAccepted && p.offer.Facts.Kind == m.OfferBuddy && w.isToLand(g):
+		if !w.canHelp(p) {
+			return nil // like a driver, they are phoned once the lead has decided
+		}
 		return belief{"start": g.Facts.At.Date().Long()}
 	case askedAgain, !p.Facts.At.IsZero() && p.Facts.At < w.now(), p.TakenBackBy == m.SideHost:
 	case state == m.PairingWithdrawn, state == m.PairingExpired, state == m.PairingDeclined:

@@ -114,7 +114,9 @@ func (w *week) objection(r *m.Room, g *weekGuest, nights m.Range) string {
 func (w *week) isClear(r *m.Room, g *weekGuest, nights m.Range) bool {
 	return w.objection(r, g, nights) == "" && !w.required && w.sameBed[r.ID].IsZero() && !slices.ContainsFunc(w.stays(), func(b weekStay) bool {
 		inUse := b.Dates.Overlaps(nights) || b.ArrivedOn == nights.From // a guest who comes after her booking stays that night
-		return w.hostOf(b.room) == w.hostOf(r) && (slices.Contains(b.Facts.People, g.ID) || inUse)
+		isHers := slices.Contains(b.Facts.People, g.ID)
+		wasHerHost := isHers && w.hostOf(b.room).partedFrom == w.hostOf(r) // a report stays with the record that it was about
+		return wasHerHost || w.hostOf(b.room) == w.hostOf(r) && (isHers || inUse)
 	})
 }
 

@@ -61,7 +61,7 @@ type colleague struct {
 	store            *sqlite.Store // nil if they have no computer
 	shared           int
 
-	mergedInto              *colleague
+	mergedInto, partedFrom  *colleague
 	mergedPhones            []string // of the records that were joined
 	stopped, approved, left bool
 	stoppedOn               m.Date
@@ -272,7 +272,8 @@ func (w *week) noteMember(command m.Command, r m.Receipt) {
 		other.mergedInto, keep.phone = keep, "" // either number will do, until there is a new one
 		keep.stopped, keep.approved, other.stopped = keep.stopped || other.stopped, keep.approved || other.approved, false
 	case membermerge.Undo:
-		w.record(c.Duplicate).mergedInto, w.record(c.Duplicate).phone = nil, ""
+		other := w.record(c.Duplicate)
+		other.partedFrom, other.mergedInto, other.phone = other.mergedInto, nil, ""
 		clear(w.sameBed)
 	case m.MoveRoom:
 		if c.To == m.RoomLive { // that says that they are two beds after all

@@ -138,26 +138,41 @@ func (q *rosterQuery) due(ctx context.Context) ([]*roster.Person, error) {
 	if f.Lacking {
 		return people, nil
 	}
-	others, err := q.peopleWhere(ctx, q.alsoIn(period, rows.Journeys))
-	listed := idSet(roster.IDs(people))
-	others = slices.DeleteFunc(others, func(p *roster.Person) bool { return listed[p.Arrival] })
+	others, err := q.alsoIn(ctx, period, rows.Journeys, idSet(roster.IDs(people)))
 	slices.SortStableFunc(others, func(a, b *roster.Person) int { return roster.NextFirst(a.Lands.Date(), b.Lands.Date(), q.today) })
 	return append(people, others...), err
 }
 
-// alsoIn chooses who is listed with the overview. With no limit of days, that is everyone whom a lead looks after now.
-func (q *rosterQuery) alsoIn(period marketplace.Range, underWay []taskrows.Journey) (w where) {
+// alsoIn returns who is listed after the overview. With no limit of days, that is everyone whom a lead looks after now.
+func (q *rosterQuery) alsoIn(
+	ctx context.Context, period marketplace.Range, underWay []taskrows.Journey, listed map[marketplace.ID]bool,
+) ([]*roster.Person, error) {
+	isListed := func(p *roster.Person) bool { return listed[p.Arrival] }
 	landing := landingOn(period)
 	landing.and("(? OR NOT a.closed)", q.filter.Closed)
-	parts := []where{landing, among(q.bedlessBefore(period.To))}
-	if q.filter.Days == 0 {
-		underWay = slices.DeleteFunc(underWay, func(j taskrows.Journey) bool { return !roster.IsLookedAfter(j.Journey) })
-		var followed where
-		followed.and("a.arrival IN (SELECT value FROM json_each(?))", list(rowsOfJourneys(underWay)))
-		parts = append(parts, followed, q.staying())
+	expected, err := q.peopleWhere(ctx, landing)
+	if err != nil {
+		return nil, err
 	}
-	w.either(parts...)
-	return w
+	expected = slices.DeleteFunc(expected, isListed)
+	for _, p := range expected {
+		listed[p.Arrival] = true
+	}
+
+	// Finding people by their IDs is slow, so it is kept for the few who are left.
+	named := q.bedlessBefore(period.To)
+	var staying, w where
+	if q.filter.Days == 0 {
+		staying = q.staying()
+		for _, j := range underWay {
+			if !listed[j.Arrival] && roster.IsLookedAfter(j.Journey) {
+				named = append(named, j.Arrival)
+			}
+		}
+	}
+	w.either(staying, among(slices.DeleteFunc(named, func(id marketplace.ID) bool { return listed[id] })))
+	rest, err := q.peopleWhere(ctx, w)
+	return append(expected, slices.DeleteFunc(rest, isListed)...), err
 }
 
 func (q *rosterQuery) months(ctx context.Context) (firsts []marketplace.Date, _ error) {

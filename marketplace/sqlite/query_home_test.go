@@ -43,6 +43,9 @@ func checkHomeCounts(t *testing.T, s *sqlite.Store) roster.Home {
 	for _, p := range listed(roster.NoBed, "") {
 		expect.Equal(t, slices.Contains(roster.IDs(due), p.Arrival), true, "Arrivals starts with everyone who has no bed")
 	}
+	for i, p := range due {
+		expect.Equal(t, slices.Index(roster.IDs(due), p.Arrival), i, "nobody is listed twice")
+	}
 	checkWithoutBed(t, s, listed(roster.NoBed, ""))
 	return h
 }

@@ -4,7 +4,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-release=0f4e17d4
+release=166fa3c7
 
 if ! git cat-file -e "$release^{commit}" 2>/dev/null; then
   echo "Exported names were NOT checked: this copy has no Git history back to $release. Use a full clone." >&2

@@ -13,9 +13,10 @@ const (
 	settingDeparturesFrom = "news.departures.from" // 0.9.0
 	settingCallsFrom      = "calls.from"           // 0.10.0
 	settingPromisesFrom   = "promises.from"        // 0.11.0
+	settingHappenedFrom   = "happened.from"        // 0.12.0
 )
 
-var upgradeSettings = []string{settingNewsFrom, settingDeparturesFrom, settingCallsFrom, settingPromisesFrom}
+var upgradeSettings = []string{settingNewsFrom, settingDeparturesFrom, settingCallsFrom, settingPromisesFrom, settingHappenedFrom}
 
 // beginNewFolder is begin for a folder's first transaction.
 func (t *tx) beginNewFolder(ctx context.Context) error {

@@ -177,6 +177,7 @@ type BookingRow struct {
 	Via       Via     // how the host consented; meaningless before the consent
 	Gap       Gap     // why the guest cannot rely on it; Kind is zero if they can
 	TurnEnds  Instant // of a requested or declined booking whose call is open; else zero
+	MovesIn   Date    `json:"-"` // zero unless it is confirmed and its guests land after the first night
 }
 
 // AnswerBy returns the time to tell a host: the end of their turn while it lasts, else the deadline.

@@ -62,6 +62,16 @@ type Booking struct {
 
 	RentChangedAt Instant     `json:"-"`
 	Corrected     Corrections `json:"-"`
+
+	Dues []Due `json:"-" state:"-"` // no fold sets this: see [Booking.WithDues]
+}
+
+// Due is what one guest's record says about when they come.
+type Due struct {
+	Guest   ID
+	At      Instant
+	Kept    bool // a lead has kept the booked dates for this landing
+	ForWork bool // they are in the UK, and At is only their first working day
 }
 
 // Step is one step of a booking's history: who did what, when.

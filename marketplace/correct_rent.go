@@ -25,7 +25,7 @@ func (r *Room) repricing(v View, b *Booking, side Side, week Pence, from Date) (
 	}
 	facts := r.Facts
 	facts.Area, facts.Included = b.Area, b.Included
-	policy, err := checkRentThen(v, week, &facts, max(from, b.movesIn()))
+	policy, err := checkRentThen(v, week, &facts, max(from, b.Days().Paid.From))
 	if err != nil {
 		return nil, err
 	}
@@ -50,7 +50,7 @@ func (r *Room) canChangeRent(b *Booking, week Pence) bool {
 
 // costs reports whether every night from one on has this rent, and will keep it.
 func (b *Booking) costs(week Pence, from Date) bool {
-	differs := func(r EarlierRent) bool { return r.Week != week && r.Until > max(from, b.movesIn()) }
+	differs := func(r EarlierRent) bool { return r.Week != week && r.Until > max(from, b.Days().Paid.From) }
 	willDiffer := func(c BookingChange) bool { return c.State == ChangeAgreed && c.Facts.Week != week }
 	return b.Week == week && !slices.ContainsFunc(b.Earlier, differs) && !slices.ContainsFunc(b.Changes, willDiffer)
 }

@@ -13,26 +13,27 @@ type FirstNight struct {
 	BeforeWork bool // a guest is in the UK, and only their first working day is known
 }
 
-// guestDue is what one guest's record says about when they come.
-type guestDue struct {
-	at            Instant
-	kept, forWork bool
+func firstToLand(guests []Due) (lands Instant) {
+	for i, g := range guests {
+		if i == 0 || g.At < lands {
+			lands = g.At
+		}
+	}
+	return lands
 }
 
 // firstNightOf decides whether a landing has moved the first night. The first guest to come decides for a shared room.
-func firstNightOf(booked Range, guests []guestDue) FirstNight {
-	var lands Instant
-	for i, g := range guests {
-		if i == 0 || g.at < lands {
-			lands = g.at
-		}
-	}
+func firstNightOf(booked Range, guests []Due) FirstNight {
+	lands := firstToLand(guests)
 	first := FirstNight{On: booked.From, AtDoor: DayAtDoor(booked.From, lands)}
-	first.BeforeWork = slices.ContainsFunc(guests, func(g guestDue) bool { return g.forWork })
+	first.BeforeWork = slices.ContainsFunc(guests, func(g Due) bool { return g.ForWork })
 	if !landsLate(booked.From, lands) {
+		if !first.BeforeWork {
+			first.AtDoor = max(booked.From, lands.Date())
+		}
 		return first
 	}
-	first.Kept = slices.ContainsFunc(guests, func(g guestDue) bool { return g.kept && g.at.Date() == lands.Date() })
+	first.Kept = slices.ContainsFunc(guests, func(g Due) bool { return g.Kept && g.At.Date() == lands.Date() })
 	if first.BeforeWork {
 		return first
 	}
@@ -49,46 +50,49 @@ func firstNightOf(booked Range, guests []guestDue) FirstNight {
 // landsLate allows a day, because a room is often booked from the night before.
 func landsLate(firstNight Date, lands Instant) bool { return lands.Date() > firstNight+1 }
 
-func (a *Arrival) due() guestDue {
-	return guestDue{a.Facts.At, a.ArrangedFor(GapAstray), a.OnlyStartsWork()}
+// Due returns when they come.
+func (a *Arrival) Due() Due {
+	return Due{a.ID, a.Facts.At, a.ArrangedFor(GapAstray), a.OnlyStartsWork()}
 }
 
 // FirstNightOf returns the first night of some guests' booking.
 func FirstNightOf(booked Range, guests ...*Arrival) FirstNight {
-	all := make([]guestDue, len(guests))
+	all := make([]Due, len(guests))
 	for i, a := range guests {
-		all[i] = a.due()
+		all[i] = a.Due()
 	}
 	return firstNightOf(booked, all)
 }
 
 // FirstNightFor is [FirstNightOf] for a caller who has their journeys.
 func FirstNightFor(booked Range, guests ...*Journey) FirstNight {
-	all := make([]guestDue, len(guests))
+	all := make([]Due, len(guests))
 	for i, j := range guests {
-		all[i].at = j.Lands
+		all[i].At = j.Lands
 		if j.plan.arrival != nil {
-			all[i] = j.plan.arrival.due()
+			all[i] = j.plan.arrival.Due()
 		}
 	}
 	return firstNightOf(booked, all)
 }
 
 // FirstNight is as booked if a guest's record cannot be read.
-func (b *Booking) FirstNight(v View) FirstNight {
-	var guests []*Arrival
+func (b *Booking) FirstNight(v View) FirstNight { return firstNightOf(b.Dates, b.readDues(v)) }
+
+func (b *Booking) readDues(v View) (all []Due) {
 	for _, id := range b.Guests() {
 		a, err := v.Arrival(id)
 		if err != nil {
-			return FirstNightOf(b.Dates)
+			return nil
 		}
-		guests = append(guests, a)
+		all = append(all, a.Due())
 	}
-	return FirstNightOf(b.Dates, guests...)
+	return all
 }
 
-// AsLanded returns the booking as the exports will count it, if nobody decides about a late landing. Any sum that a host
-// or guest hears must come from this.
+// AsLanded returns the booking as if its guests were recorded as arriving on a late landing's night.
+//
+// Deprecated: Use [Booking.Days]. This makes an arrival up, and each caller has to remember it.
 func (b *Booking) AsLanded(first FirstNight) *Booking {
 	if !first.Undecided || !b.ArrivedOn.IsZero() || first.On <= b.Dates.From || first.On >= b.Dates.To {
 		return b
@@ -124,7 +128,7 @@ func (f FirstNight) ForHost() string {
 	case f.Undecided:
 		return "Rent starts on the night your guest comes."
 	case f.Kept && !f.BeforeWork:
-		return "Rent still counts from " + f.On.Time().Format("2 January") + "."
+		return "If your guest comes, rent still counts from " + f.On.Time().Format("2 January") + "."
 	}
 	return ""
 }

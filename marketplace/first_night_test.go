@@ -21,7 +21,7 @@ func TestWhenALandingMovesTheFirstNight(t *testing.T) {
 		guests []*m.Arrival
 		want   m.FirstNight
 	}{
-		"the night before":             {[]*m.Arrival{lands(1)}, asBooked},
+		"the night before":             {[]*m.Arrival{lands(1)}, m.FirstNight{On: from, AtDoor: from + 1}},
 		"late":                         {[]*m.Arrival{lands(2)}, m.FirstNight{On: from + 2, AtDoor: from + 2, Undecided: true}},
 		"kept":                         {[]*m.Arrival{lands(7, 7)}, m.FirstNight{On: from, AtDoor: from + 7, Kept: true}},
 		"kept, and then later still":   {[]*m.Arrival{lands(9, 7)}, m.FirstNight{On: from + 9, AtDoor: from + 9, Undecided: true}},

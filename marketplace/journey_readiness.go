@@ -125,7 +125,9 @@ func (j *Journey) bedProvided(gaps []Gap) Provided {
 		return providedAsked
 	case slices.ContainsFunc(j.beds, func(b JourneyBed) bool { return b.State == StateArrived }):
 		return Provided{ProvisionDone, "Staying", j.StayEnds.Time().Format("Until 2 Jan")}
-	case slices.ContainsFunc(j.beds, func(b JourneyBed) bool { return b.State == StateConfirmed && b.Dates.From < j.Today }):
+	case slices.ContainsFunc(j.beds, func(b JourneyBed) bool {
+		return b.State == StateConfirmed && FirstNightFor(b.Dates, j).AtDoor < j.Today
+	}):
 		return Provided{ProvisionDone, DidTheyArrive, ""}
 	case j.awaitsAddress() != nil:
 		return Provided{ProvisionToCheck, "Check", "No address"}

@@ -70,22 +70,11 @@ func LandingWords(lands Instant, dateLayout string) string {
 
 // ProbableFirstNight returns the [FirstNight] that follows from a booking's earliest landing, if nobody has kept its dates.
 func ProbableFirstNight(booked Range, lands Instant) Date {
-	return firstNightOf(booked, []guestDue{{at: lands}}).On
+	return firstNightOf(booked, []Due{{At: lands}}).On
 }
 
 // FirstLanding returns when the first of the booking's guests lands. It is zero if a record cannot be read.
-func (b *Booking) FirstLanding(v View) (first Instant) {
-	for i, guest := range b.Guests() {
-		a, err := v.Arrival(guest)
-		if err != nil {
-			return 0
-		}
-		if i == 0 || a.Facts.At < first {
-			first = a.Facts.At
-		}
-	}
-	return first
-}
+func (b *Booking) FirstLanding(v View) (first Instant) { return firstToLand(b.readDues(v)) }
 
 // ProbableFirstNight returns the date of [Booking.FirstNight].
 func (b *Booking) ProbableFirstNight(v View) Date {

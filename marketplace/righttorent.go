@@ -11,7 +11,7 @@ import (
 type RightToRent struct {
 	Needed bool
 	From   Date // the window opens
-	By     Date // the first night: before moving in
+	By     Date // when the first adult without a check moves in
 	Seen   bool // every adult has a check that counts
 	SeenOn Date // the latest
 	SeenBy ID
@@ -30,16 +30,21 @@ type AdultCheck struct {
 // RightToRentWindow returns how many days before a check is due its window opens.
 func RightToRentWindow(on Date) Date { return Date(RuleOn("right_to_rent_window", on).Number) }
 
-// movesIn returns the actual first night, or else the agreed one.
-func (b *Booking) movesIn() Date { return cmp.Or(b.ArrivedOn, b.Dates.From) }
+// movesIn takes an adult who is on no list to come with the first guest.
+func (b *Booking) movesIn(adult int) Date {
+	if adult > len(b.Facts.People) {
+		return b.Days().MovesIn
+	}
+	return b.DaysFor(b.Facts.People[adult-1]).MovesIn
+}
 
 // AdultChecks returns the status of each adult's check. Before [Booking.OpenChecks], it treats every permission as
 // time-limited.
 func (b *Booking) AdultChecks(today Date) []AdultCheck {
-	window, first := RightToRentWindow(today), b.movesIn()
+	window := RightToRentWindow(today)
 	all := make([]AdultCheck, b.Adults())
 	for i := range all {
-		c := AdultCheck{RentCheck: b.checkOf(i + 1)}
+		c, first := AdultCheck{RentCheck: b.checkOf(i + 1)}, b.movesIn(i+1)
 		limited := c.Permission != permissionUnlimited
 		c.Counts = !c.On.IsZero() && (!limited || c.On >= cmp.Or(c.movedIn, first)-window)
 		if c.Counts && limited {
@@ -74,11 +79,13 @@ func (b *Booking) NextAdult(today Date) int {
 
 // RightToRent returns the current status of a booking's checks.
 func (r *Room) RightToRent(b *Booking, now Instant) RightToRent {
-	all := RightToRent{Needed: r.NeedsRightToRent(b), From: b.movesIn() - RightToRentWindow(now.Date()), By: b.movesIn(), Seen: true}
+	all := RightToRent{Needed: r.NeedsRightToRent(b), Seen: true}
 	state := b.StateAt(now)
 	open := all.Needed && (state == StateAccepted || state == StateConfirmed || state == StateArrived)
 	for _, c := range b.AdultChecks(now.Date()) {
-		all.Seen = all.Seen && c.Counts
+		if first := b.movesIn(c.Adult); !c.Counts {
+			all.Seen, all.By = false, min(first, cmp.Or(all.By, first))
+		}
 		if c.On > all.SeenOn {
 			all.SeenOn, all.SeenBy = c.On, c.By
 		}
@@ -86,6 +93,8 @@ func (r *Room) RightToRent(b *Booking, now Instant) RightToRent {
 			all.Due, all.DueBy = true, c.DueBy
 		}
 	}
+	all.By = cmp.Or(all.By, b.Days().MovesIn)
+	all.From = all.By - RightToRentWindow(now.Date())
 	return all
 }
 
@@ -154,7 +163,7 @@ func (b *Booking) AdultNotes(names []string, today Date) []string {
 		case c.On.IsZero():
 			note[1] = "not checked yet."
 		case !c.Counts:
-			note = append(note, "This check was done too early for a stay starting on "+b.movesIn().Long()+
+			note = append(note, "This check was done too early for a stay starting on "+b.movesIn(c.Adult).Long()+
 				". Do it again, unless they have an unlimited right to rent.")
 		case !c.FollowUp.IsZero() && c.FollowUp < b.Dates.To:
 			note = append(note, "A follow-up check is due before "+c.FollowUp.Long()+".")
@@ -305,6 +314,6 @@ func bookingToCheck(v View, id ID) (*Room, *Booking, error) {
 	if state := b.StateAt(now); state != StateAccepted && state != StateConfirmed && state != StateArrived {
 		return nil, nil, b.stateError(now)
 	}
-	opened := *b
-	return r, &opened, opened.OpenChecks(v.Opened)
+	opened := b.Landed(v)
+	return r, opened, opened.OpenChecks(v.Opened)
 }

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -158,6 +159,9 @@ type bookingDetailOut struct {
 	Occupier   string            `json:"shared_space"`
 	RTRFrom    string            `json:"right_to_rent_from,omitempty"`
 	RTRNeeded  bool              `json:"right_to_rent_due"`
+	RentFrom   string            `json:"rent_from"`
+	MovesIn    string            `json:"moves_in,omitempty"`
+	Expected   marketplace.Pence `json:"expected_pence"` // Total, from that night
 	Law        lawOut            `json:"law"`
 	Actions    []string          `json:"actions"`
 	Keeper     string            `json:"keeper,omitempty"`
@@ -217,6 +221,9 @@ func (c *bookingCmd) Run(e *env) error {
 		if out.warningsOut, err = e.warningsAbout(s, caution.OfBooking(d)); err != nil {
 			return err
 		}
+		days := d.Fold.Days()
+		out.RentFrom, out.MovesIn = days.Paid.From.String(), known(!days.OnlyRent, days.MovesIn.String())
+		_, out.Expected = d.Fold.Expected()
 		out.Slept, out.SleptRent = d.Fold.SleptBy(marketplace.DateOf(e.time()))
 		slept := known(out.Slept > 0, plural.Count(out.Slept, "night", "nights")+", "+out.SleptRent.String())
 		out.clearanceOut, out.Awaited = clearanceOf(d.Clearance), awaitedIn(d)
@@ -255,6 +262,10 @@ func showBooking(p *paper, ref *assets.Reference, d *marketplace.BookingDetail, 
 	for _, g := range d.MovedGuests {
 		moved = append(moved, ref.OrganisationName(g.Org))
 	}
+	days := d.Fold.Days()
+	arrived, on := days.Arrival("Arrived")
+	_, total := d.Fold.Expected()
+	rentFrom := known(days.Paid.From != cmp.Or(on, d.WholeStay().From), days.Paid.From.Short())
 	lines(p, "Booking", d.Booking.String(), "Status", d.Status(), "Warning", d.Clearance.Warning(),
 		"Problem", d.Problem(), "Deadline", deadline, "Next step", waiting, "Waiting", awaitedIn(d),
 		"Room", marketplace.RoomWithOutcode(d.RoomTitle, d.Outcode),
@@ -262,8 +273,9 @@ func showBooking(p *paper, ref *assets.Reference, d *marketplace.BookingDetail, 
 		"Needs", strings.Join(d.Needs.Labels(), ", "), "Guest's organisation", ref.OrganisationName(d.GuestOrg),
 		"Moved to", strings.Join(moved, ", "),
 		"Requested by", d.LeadName, "Host", d.HostName, "Host's organisation", ref.OrganisationName(d.HostOrg),
-		"Nights", fmt.Sprintf("%s (%d)", d.WholeStay(), d.WholeStay().Nights()), "Rent", fmt.Sprintf("%s, %s in total", d.Fold.Rents(), d.Total), "Nights and rent so far", slept,
-		"Arrived", d.ArrivedOn.Short(), "Left", d.LeftOn.Short(), "Address", d.Address, "Phone", d.Phone, "How to get in", d.DoorNotes, "Note", d.Note)
+		"Nights", fmt.Sprintf("%s (%d)", d.WholeStay(), d.WholeStay().Nights()), "Rent", fmt.Sprintf("%s, %s in total", d.Fold.Rents(), total),
+		"Rent counts from", rentFrom, "Nights and rent so far", slept,
+		arrived, on.Short(), "Left", d.LeftOn.Short(), "Address", d.Address, "Phone", d.Phone, "How to get in", d.DoorNotes, "Note", d.Note)
 }
 
 func showLetters(p *paper, letters []marketplace.Letter) {

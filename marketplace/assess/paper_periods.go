@@ -265,7 +265,8 @@ func (c periods) withoutSaving() string {
 }
 
 const nightsNote = "“Nights” means the number of nights that guests stayed. Savings are estimated by subtracting the " +
-	"agreed rent from the average rent for a room in the area. Amounts are rounded to the nearest £10."
+	"agreed rent from the average rent for a room in the area. Both include nights when a room was kept for a late guest. " +
+	"Amounts are rounded to the nearest £10."
 
 const starNote = "In the figures for guests, nights, money and help from volunteers, a star (*) replaces a figure that covers " +
 	"fewer than 8 people, or only one room or volunteer. " +

@@ -32,6 +32,16 @@ func (d Detail) words() string {
 	return notKnown
 }
 
+// FirstToCome leaves out sharers who land after [Plan.Day].
+func (p Plan) FirstToCome() *Plan {
+	day := p.Day()
+	isLater := func(g Guest) bool { return p.IsStay() && !g.Lands.IsZero() && marketplace.NightOf(g.Lands) > day }
+	if first := slices.DeleteFunc(slices.Clone(p.Guests), isLater); len(first) > 0 {
+		p.Guests = first
+	}
+	return &p
+}
+
 // Names joins the guests' names.
 func (p *Plan) Names() string {
 	var names []string

@@ -253,9 +253,13 @@ func (g *gatherer) addBooking(ctx context.Context, src Source, id, guest marketp
 			b.State, b.ArrivedOn, b.LeftOn = own.State, own.ArrivedOn, own.LeftOn
 		}
 	}
+	movedIn, on := b.Fold.DaysFor(guest).Arrival("Moved in")
+	if b.ArrivedOn.IsZero() { // she was taken off it before she came
+		on = 0
+	}
 	pairs := []string{
 		"Area", b.Outcode, "Host", b.HostName, "Nights", stayed.Dates(b.BookingRow).String(), "Rent", b.Week.Week(), "Status", b.State.Label(),
-		"Moved in", day(b.ArrivedOn), "Moved out", day(b.LeftOn),
+		movedIn, day(on), "Moved out", day(b.LeftOn),
 	}
 	if pay.Recorded() || pay.Deposit > 0 {
 		pairs = append(pairs, "Who pays", strings.Join(pay.Summary(), " "))

@@ -146,7 +146,7 @@ func (g *memberGatherer) addStay(title string, b *marketplace.Booking) error {
 		"Nights", nights.String(), "Guests", number(len(b.Facts.People)), "Rent", b.Week.Week(),
 		"Status", b.StateAt(g.now).ForHost(b.Dates, b.LeftOn).Label(),
 		"Requested by", g.nameOf(b.Facts.Lead) + ", " + g.ref.OrganisationName(b.Facts.GuestOrg),
-		"Moved in", day(b.ArrivedOn), "Moved out", day(b.LeftOn),
+		"Rent counted from", day(b.ArrivedOn), "Moved out", day(b.LeftOn),
 	}
 	if nights, rent := b.SleptBy(g.now.Date()); nights > 0 {
 		pairs = append(pairs, "Rent so far", rent.String()+" for "+plural.Of(nights, "night"))

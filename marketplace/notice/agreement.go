@@ -110,6 +110,7 @@ type Agreement struct {
 	TermsAt      marketplace.Instant // when that last happened
 	ComparedFrom marketplace.Instant // when this computer stopped using a version that compared no terms
 	PromisedFrom marketplace.Instant // the same for one that did not say when rent starts, or confirm changes
+	ExpectedFrom marketplace.Instant // and for one that had no [Terms.Expected]
 
 	Introduction Introduction
 
@@ -247,7 +248,9 @@ func (a *Agreement) Describe(v marketplace.View) (err error) {
 	}
 	a.Tenancy, a.continues = room.TenancyWarning(today), room.Continues(a.ID)
 	if b, ok := room.BookingByID(a.ID); ok {
-		b = b.AsAgreed()
+		if b = b.AsAgreed(); !a.FirstNight.On.IsZero() {
+			b = b.Landed(v)
+		}
 		a.booking, a.arrived = b, b.ArrivedOn
 		a.jobs, a.aJob = jobsOf(b)
 		a.needsCheck = room.NeedsRightToRent(b)
@@ -256,7 +259,7 @@ func (a *Agreement) Describe(v marketplace.View) (err error) {
 		}
 		a.counted, a.total = b.Counted(marketplace.InstantOf(v.Now()))
 		if check := room.RightToRent(b, marketplace.InstantOf(v.Now())); check.Needed && !check.Seen {
-			a.checkFrom = check.From + max(a.FirstNight.AtDoor-check.By, 0)
+			a.checkFrom = check.From
 			a.checkIsOpen = a.checkFrom <= today
 		}
 	}

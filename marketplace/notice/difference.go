@@ -59,6 +59,7 @@ func (a *Agreement) RentDiffers() bool {
 	if was.Nights.To.IsZero() || is.Nights.To.IsZero() {
 		return false
 	}
+	was.Shares, is.Shares = cmp.Or(was.Expected, was.Shares), cmp.Or(is.Expected, is.Shares)
 	return was.Nights != is.Nights || was.Total != is.Total || was.Shares != is.Shares && was.Shares != Shares{}
 }
 
@@ -95,7 +96,7 @@ func (a *Agreement) difference(others []Notice, now marketplace.Instant) (n Noti
 		return n, false
 	}
 	n = Notice{arose: a.TermsAt, Key: marketplace.NoticeKey{Kind: kindTerms, Cause: -1 - fingerprint(a.termsText(), uint64(a.LastTold().Clock))}}
-	n.beforeUpgrade = a.TermsAt < a.ComparedFrom
+	n.beforeUpgrade = a.TermsAt < a.ComparedFrom || a.TermsAt < a.ExpectedFrom && a.Terms().Expected != Shares{}
 	showsDeparture := a.Stay != nil && a.Stay.HasLeft() && a.Stay.Nights().To < a.Heard.Nights.To // only a lead may give that news
 	switch moved := a.movedLanding(now); {
 	case !moved.At.IsZero() && (!a.GuestCame || a.People > 1):
@@ -106,7 +107,7 @@ func (a *Agreement) difference(others []Notice, now marketplace.Instant) (n Noti
 		}
 	case a.startDiffers(now.Date()), a.guestsDiffer() && a.Dates.To > now.Date():
 	case a.RentDiffers() && !showsDeparture:
-		if !a.GuestCame && !a.isPast(now) && a.Heard.Nights != a.Stay.Nights() {
+		if !a.GuestCame && !a.isPast(now) && a.Heard.Nights != a.Terms().Nights {
 			n.Due = a.starts()
 		}
 	case a.firstNightDiffers():
@@ -135,10 +136,10 @@ func (n *Notice) differenceWords() wording {
 	was, is := n.Heard.Terms, n.Terms()
 	w := wording{"Please check the details of your booking", latestDetails}
 	switch {
-	case !n.RentDiffers():
+	case !n.RentDiffers(), n.stay().Days().Undecided: // the recorded nights and total are not what will be paid
 		return w
 	case n.GuestCame && was.Nights.From != is.Nights.From:
-		w = wording{"Your total rent has changed", "We have recorded that this stay began on " + is.Nights.From.Long() + "."}
+		w = wording{"Your total rent has changed", "We have recorded that the rent counts from " + is.Nights.From.Long() + "."}
 	case was.Nights != is.Nights:
 		w.opening = "The stay is now from " + withNights(is.Nights) + "."
 	case was.Total == is.Total && n.Heard.OnlyNights:

@@ -100,7 +100,7 @@ func TestThereIsNewsWhenTheTermsDifferFromThoseHeard(t *testing.T) {
 func TestAHostIsToldWhatDiffers(t *testing.T) {
 	for want, change := range map[string]edit{
 		"The total rent is £475, instead of £380.":                 longer,
-		"We have recorded that this stay began on 17 June 2027.":   stayed(2, 28),
+		"We have recorded that the rent counts from 17 June 2027.": stayed(2, 28),
 		"The total rent is the same, but who pays it has changed.": paidBy(m.PayerGuest, 0),
 	} {
 		expect.Contains(t, emailText(newest(heardLongAgo(change))), want)

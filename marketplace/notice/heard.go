@@ -18,6 +18,10 @@ type Terms struct {
 	Shares Shares            `cbor:"3,keyasint,omitzero"`
 	Guests []Landing         `cbor:"4,keyasint,omitempty"`
 	Starts marketplace.Date  `cbor:"5,keyasint,omitzero"` // of ongoing help
+
+	// Expected is the shares that they were given, if a guest who is late for an earlier room makes those differ. Versions
+	// before 0.12.0 pass over it.
+	Expected Shares `cbor:"6,keyasint,omitzero"`
 }
 
 // Shares is who pays the total.
@@ -44,12 +48,19 @@ type Heard struct {
 	OnlyNights bool                   // they have since agreed to these nights, without hearing new shares
 }
 
-// Priced returns the terms with a stay's nights and money.
+// Priced returns the terms with a stay's nights and money, as they are recorded.
 func (t Terms) Priced(s payment.Stay) Terms {
-	trust, guest := s.Parts()
-	t.Nights, t.Total = s.Nights(), s.Rent()
-	t.Shares = Shares{trust.Rent, guest.Rent, s.Terms.ViaTrust && guest.Rent > 0}
+	recorded := s.AsRecorded()
+	t.Nights, t.Total, t.Shares, t.Expected = recorded.Nights(), recorded.Rent(), sharesOf(recorded), Shares{}
+	if expected := sharesOf(s); expected != t.Shares && s.Nights() == t.Nights {
+		t.Expected = expected
+	}
 	return t
+}
+
+func sharesOf(s payment.Stay) Shares {
+	trust, guest := s.Parts()
+	return Shares{trust.Rent, guest.Rent, s.Terms.ViaTrust && guest.Rent > 0}
 }
 
 // Terms returns the present terms. They have no money unless the store has added who pays.

@@ -48,7 +48,7 @@ func (n *Notice) termsInBrief() block {
 	}
 	rows := n.rows()
 	var b block
-	if n.Key.Kind != kindTerms { // its opening has any dates or total that are new
+	if n.Key.Kind != kindTerms || rows.Days.Undecided { // or else its opening has any dates or total that are new
 		b = block{"The stay is from " + withNights(rows.Nights) + ", and its total rent is " + rows.Total.Value + "."}
 	}
 	for _, payer := range rows.Payers() {

@@ -222,7 +222,7 @@ func (n *Notice) ToPassOn() string {
 		lines = append(lines, "Your colleague’s arrival date is "+start.Long())
 	}
 	if n.Pays != "" && n.change == (Change{}) && !n.withholdsTerms() {
-		lines = append(lines, "Who pays: "+n.paysInSentences())
+		lines = append(lines, "Who pays: "+n.Pays)
 	}
 	if n.Stay != nil && n.change != (Change{}) {
 		rows, terms := n.rows(), block{}

@@ -42,7 +42,7 @@ func (n *Notice) NeedsNewDates() bool {
 
 // DatesScript asks a host for dates that have not been saved, or to keep the present ones.
 func (a Agreement) DatesScript(dates marketplace.Range, now marketplace.Instant) Script {
-	a.FirstNight.Undecided = false // the answer decides it
+	a.Stay = new(a.stay().AsRecorded()) // the answer decides the first night
 	n := Notice{Agreement: &a, Key: marketplace.NoticeKey{Kind: marketplace.TaskAnswerChange}, change: Change{Dates: dates, Asked: now}}
 	question, rows := n.changeQuestion(GivenName(a.Guest)), n.rows()
 	also := n.amendAgreement()

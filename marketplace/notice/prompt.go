@@ -53,8 +53,10 @@ func Reminder(p *coming.Plan, now marketplace.Instant) Prompt {
 	var landings block
 	if p.IsStay() {
 		who := "your guest is"
-		if len(p.Guests) > 1 {
+		if first := len(p.FirstToCome().Guests); first > 1 {
 			who = "your guests are"
+		} else if first < len(p.Guests) {
+			who = "your first guest is"
 		}
 		subject, opening = "Reminder: "+who+" coming "+when, plural.Capital(who)+" coming to stay "+when+"."
 	} else if !p.Guests[0].Moved.IsZero() {

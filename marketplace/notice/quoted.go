@@ -56,7 +56,7 @@ func (n *Notice) wordingsBeforeLayout() block {
 	booked := n.Dates.From - marketplace.RightToRentWindow(n.Since.Date())
 	text := strings.Join(terms, "\n")
 	return append(b, text, strings.ReplaceAll(text, "(was ", "(instead of "), // as 0.7.0 puts it
-		"Do this on or after "+booked.Long()+", and keep a dated copy.")
+		"Do this on or after "+booked.Long()+", and keep a dated copy.", "Rent still counts from "+dayAndMonth(n.Dates.From)+".")
 }
 
 //go:embed quoted.txt

@@ -23,7 +23,7 @@ func (n *Notice) Script(now marketplace.Instant) Script { return n.script(now, n
 
 // ScriptAfterYes leaves out the terms of a stay, for a host who has agreed to them in the same call.
 func (n *Notice) ScriptAfterYes(now marketplace.Instant) Script {
-	return n.script(now, func(s *Script) { s.add("Arrives", weekday(n.Dates.From), n.besideArrival(n.Dates.From)) })
+	return n.script(now, func(s *Script) { s.add(n.rows().Arrives.Label, weekday(n.Dates.From), n.besideArrival(n.Dates.From)) })
 }
 
 func (n *Notice) script(now marketplace.Instant, addStay func(*Script)) Script {

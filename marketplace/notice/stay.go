@@ -16,7 +16,7 @@ func (a *Agreement) stay() payment.Stay {
 		return *a.Stay
 	}
 	b := a.folded()
-	row := marketplace.BookingRow{Dates: a.Dates, Week: a.Week, ArrivedOn: b.ArrivedOn, LeftOn: b.LeftOn}
+	row := marketplace.BookingRow{State: b.State, Dates: a.Dates, Week: a.Week, ArrivedOn: b.ArrivedOn, LeftOn: b.LeftOn}
 	return payment.Of(marketplace.PaymentFacts{}, &marketplace.BookingDetail{BookingRow: row, Fold: *b}, nil)
 }
 
@@ -24,7 +24,7 @@ func (a *Agreement) folded() *marketplace.Booking {
 	if a.booking != nil {
 		return a.booking
 	}
-	return &marketplace.Booking{Dates: a.Dates, Week: a.Week}
+	return &marketplace.Booking{State: marketplace.StateConfirmed, Dates: a.Dates, Week: a.Week}
 }
 
 // termRows puts the lines about who is coming among a host's dates and money.
@@ -48,7 +48,7 @@ func (n *Notice) termRows(who block) []layout.Row {
 			rows.Leaves.Detail = "(was " + dayAndMonth(n.Dates.To) + ")"
 		}
 		for i := range who { // the row above has the day
-			who[i] = strings.Replace(who[i], "Flight lands: "+rows.Nights.From.Long()+", ", "Flight lands: ", 1)
+			who[i] = strings.Replace(who[i], "Flight lands: "+rows.Days.Booked.From.Long()+", ", "Flight lands: ", 1)
 		}
 		return slices.Concat(first.rows(), inLayout(rows.Arrives), who.rows(), inLayout(rows.Leaves), n.moneyRows(rows))
 	}
@@ -72,8 +72,9 @@ func (n *Notice) moneyRows(rows payment.Proposal) []layout.Row {
 	if rows.Guest.Value != "" && !n.Stay.Terms.ViaTrust {
 		rows.Guest.Note = joinKnown(" ", paysDirectly, rows.Guest.Note)
 	}
+	hasNewTotal := slices.Contains(rows.Changed, rows.Total) // it says what the total was, which one payer may never have owed
 	for _, payer := range []*payment.Row{&rows.Trust, &rows.Guest} {
-		if payer.Value != "" && payer.Value == rows.Total.Value {
+		if payer.Value != "" && payer.Value == rows.Total.Value && !hasNewTotal {
 			payer.Detail = rows.Total.Detail + afterNights(payer.Detail)
 			payer.Note, rows.Total = joinKnown(" ", payer.Note, rows.Total.Note), payment.Row{}
 		}
@@ -109,34 +110,12 @@ func (n *Notice) payers(rows payment.Proposal) (b block) {
 
 // rows describes the stay as it is, or as it would be after the notice's change.
 func (n *Notice) rows() payment.Proposal {
-	booked := n.priced(n.stay(), n.folded())
-	if n.FirstNight.ForHost() == "" || booked.Nights.From != n.Dates.From {
-		return booked
-	}
-	p := booked // they arrive later
-	if n.FirstNight.Undecided {
-		landed := n.folded().AsAgreed().AsLanded(n.FirstNight)
-		p = n.priced(n.stay().Of(landed), landed)
-	}
-	p.Nights, p.Arrives = booked.Nights, booked.Arrives
-	p.Arrives.Label = "Booked from"
-	return p
-}
-
-// paysInSentences has the same sums as [Notice.rows].
-func (n *Notice) paysInSentences() string {
-	if n.Stay == nil || !n.FirstNight.Undecided {
-		return n.Pays
-	}
-	return strings.Join(n.Stay.Of(n.folded().AsAgreed().AsLanded(n.FirstNight)).ForReader(true), " ")
-}
-
-func (n *Notice) priced(stay payment.Stay, b *marketplace.Booking) payment.Proposal {
+	stay := n.stay()
 	if n.change == (Change{}) {
 		return payment.Proposal{Rows: stay.Rows(payment.ToHost)}
 	}
 	c := marketplace.BookingChange{RentFrom: n.change.RentFrom}
 	c.Facts.Dates, c.Facts.Week, c.Facts.Deadline = cmp.Or(n.change.Dates, n.Dates), cmp.Or(n.change.Week, n.Week), n.change.Deadline
 	// It is priced from when it was asked, so that a reminder and a quotation have the same figures.
-	return stay.After(b, &c, n.change.Asked.Date(), payment.ToHost)
+	return stay.After(n.folded(), &c, n.change.Asked.Date(), payment.ToHost)
 }

@@ -13,7 +13,8 @@ import (
 func paidBy(payer m.Payer, nights int) edit {
 	return func(a *notice.Agreement) {
 		terms := &m.Entry{Fact: &m.PaymentSet{Terms: m.PaymentTerms{Payer: payer, Nights: nights, When: m.WeeklyInAdvance}}}
-		booking := &m.BookingDetail{BookingRow: m.BookingRow{Dates: a.Dates, Week: a.Week}}
+		booking := &m.BookingDetail{BookingRow: m.BookingRow{State: m.StateConfirmed, Dates: a.Dates, Week: a.Week}}
+		booking.Fold.Dues = []m.Due{{At: a.Lands, Kept: a.FirstNight.Kept}}
 		a.Stay = new(payment.Of(m.PaymentFacts{Entries: []*m.Entry{terms}}, booking, nil))
 		a.OnlyRoom = true
 	}
@@ -68,11 +69,11 @@ func TestAGreetingOnlyShortensAPlainName(t *testing.T) {
 }
 
 func TestAGuestWhoseDatesAreKeptDoesNotArriveBeforeSheLands(t *testing.T) {
-	text := emailText(newest(edited(request(), expectsAda, paidBy(m.PayerTrust, 0), func(a *notice.Agreement) {
+	text := emailText(newest(edited(request(), expectsAda, func(a *notice.Agreement) {
 		a.Lands, a.Moved, a.FirstNight = a.Lands+72*hour, asked, m.FirstNight{On: a.Dates.From, Kept: true}
-	})))
+	}, paidBy(m.PayerTrust, 0))))
 	expect.Contains(t, text, "Booked from: Wednesday 7 July")
-	expect.Contains(t, text, "Rent still counts from 7 July.")
+	expect.Contains(t, text, "If your guest comes, rent still counts from 7 July.")
 	expect.Equal(t, strings.Count(text, "£380"), 1)
 	expect.Lacks(t, text, "Arrives")
 }

@@ -110,7 +110,7 @@ func (p *Pack) bill() (all layout.Email) {
 			terms = append(terms, layout.Row(row))
 		}
 		all = append(all, layout.Part{Terms: terms}, layout.Part{Text: s.openPayment()})
-		if s.undecided {
+		if rows.Days.Undecided {
 			all = append(all, layout.Part{Text: "These dates may change. Your nights count from when you move in."})
 		}
 	}

@@ -92,6 +92,15 @@ func (p *Pack) stayForLetter(ctx context.Context, from LetterSource) (*stay, err
 	return &s, nil
 }
 
+// movedIn gives her own day, which can be after the night from which the room's rent counts.
+func (d *document) movedIn(s *stay) string {
+	label, day := s.Fold.DaysFor(d.Arrival.Arrival).Arrival("Moved in")
+	if day > d.Journey.Today {
+		label = "Due to move in"
+	}
+	return dated(label+": ", day)
+}
+
 func (d *document) letter(s *stay) {
 	d.say("I confirm that our records show these details for " + d.greetedAs() + ".")
 	d.heading = "Job"
@@ -102,7 +111,7 @@ func (d *document) letter(s *stay) {
 	d.say(labelled("Workplace: ", d.workplace()), dated("First working day: ", d.firstWorkingDay()))
 	if s != nil {
 		d.heading = "Accommodation arranged through our scheme"
-		d.say("Address: "+cmp.Or(s.Address, blank+blank), dated("Moved in: ", s.ArrivedOn),
+		d.say("Address: "+cmp.Or(s.Address, blank+blank), d.movedIn(s),
 			cmp.Or(dated("Moved out: ", s.LeftOn), dated("Booked until: ", s.Dates.To)),
 			"Agreed rent for the room: "+s.Fold.Rents(), "This letter is not a record of payments.")
 	}

@@ -71,8 +71,6 @@ type stay struct {
 	room    marketplace.RoomDetail
 	pay     payment.Stay
 	picture *report.Picture
-
-	undecided bool // see [marketplace.FirstNight]
 }
 
 func (s *stay) provides(run marketplace.Run) bool {
@@ -144,9 +142,6 @@ func readPlans(ctx context.Context, from Source, arrival marketplace.ID, now tim
 		if err != nil {
 			return nil, err
 		}
-		if err := s.countFromLanding(ctx, from, &p.Journey); err != nil {
-			return nil, err
-		}
 		switch plan := p.Journey.Plan(); {
 		case !slices.ContainsFunc(plan.OpenBeds(), func(x marketplace.JourneyBed) bool { return x.Booking == b.Booking }):
 			p.stoppedStays = append(p.stoppedStays, s)
@@ -195,31 +190,6 @@ func readStay(ctx context.Context, from Source, b marketplace.BookingRow, guest 
 	s.pay = s.pay.For(guest)
 	s.Dates = s.WholeStay()
 	return s, err
-}
-
-// countFromLanding gives a late guest the sums that their host hears. The first sharer to come starts the rent.
-func (s *stay) countFromLanding(ctx context.Context, from Source, own *marketplace.Journey) error {
-	if !s.ArrivedOn.IsZero() || own.Lands.Date() <= s.Dates.From {
-		return nil
-	}
-	guests := []*marketplace.Journey{own}
-	for _, id := range s.Fold.Guests() {
-		if id == own.Arrival {
-			continue
-		}
-		sharer, err := from.Journey(ctx, id)
-		if code := marketplace.CodeOf(err); code == marketplace.NotAllowed || code == marketplace.NotFound {
-			return nil // as booked, like [marketplace.Booking.FirstNight]
-		}
-		if err != nil {
-			return err
-		}
-		guests = append(guests, &sharer)
-	}
-	if first := marketplace.FirstNightFor(s.Dates, guests...); first.Undecided {
-		s.undecided, s.pay = true, s.pay.Of(s.Fold.AsLanded(first))
-	}
-	return nil
 }
 
 // FileName returns a name without extension that names nobody and differs between people on one flight.

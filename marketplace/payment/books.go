@@ -49,6 +49,8 @@ type Booking struct {
 	Everyone []marketplace.ID // whom it was requested for
 	Left     []marketplace.GuestLeft
 	Lands    marketplace.Date // the day of its first guest's flight, while no arrival is recorded; else zero
+
+	Dues []marketplace.Due // never in [Books], which count only what is recorded
 }
 
 // bookingIndex finds the bookings of some books.

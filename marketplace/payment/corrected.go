@@ -8,6 +8,9 @@ import (
 
 // Corrected returns the stay as it would be with a booking's rents, other nights and any terms among some drafts.
 func (s Stay) Corrected(b *marketplace.Booking, nights marketplace.Range, drafts []marketplace.Draft) Stay {
+	if s.days = b.WithDues(s.dues).Days(); s.days.Paid.From != nights.From {
+		s.days.Paid, s.days.MovesIn, s.days.Undecided = nights, nights.From, false
+	}
 	s.nights, s.priced = nights, marketplace.Stay{Week: b.Week, Earlier: b.Earlier, Began: nights.From}
 	for _, d := range drafts {
 		switch d.Fact.(type) {
@@ -21,5 +24,30 @@ func (s Stay) Corrected(b *marketplace.Booking, nights marketplace.Range, drafts
 
 // Of returns the stay with the nights and rents of another reading of its booking.
 func (s Stay) Of(b *marketplace.Booking) Stay {
-	return s.Corrected(b, nightsOf(&marketplace.BookingRow{Dates: b.Dates, ArrivedOn: b.ArrivedOn, LeftOn: b.LeftOn}), nil)
+	return s.Corrected(b, b.WithDues(s.dues).Days().Paid, nil)
+}
+
+// AsRecorded returns the stay as if no landing were late. Lists of rent and recorded terms use it, so that every version has
+// the same. People should only read it in a proposal that decides the first night.
+func (s Stay) AsRecorded() Stay {
+	if !s.days.Recorded {
+		s.dues = nil
+	}
+	if s.days.Undecided {
+		first := s.days.Booked.From
+		s.nights.From, s.priced.Began, s.days.Paid.From, s.days.Undecided = first, first, first, false
+	}
+	s.guests = slices.Clone(s.guests)
+	for i := range s.guests {
+		elsewhere := slices.Clone(s.guests[i].elsewhere)
+		for j := range elsewhere {
+			other := &elsewhere[j]
+			other.nights.From, other.empty = other.nights.From-marketplace.Date(other.empty), 0
+		}
+		s.guests[i].elsewhere = elsewhere
+	}
+	if !s.Booking.IsZero() {
+		s.resolve()
+	}
+	return s
 }

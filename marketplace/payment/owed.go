@@ -95,6 +95,7 @@ func namesOf(stay Stay, b *marketplace.BookingDetail, room *marketplace.RoomDeta
 	if !room.RefIsTitle {
 		name = roomName(name, room.Reference)
 	}
+	stay = stay.AsRecorded()
 	all := sharersOf(stay, b)
 	return names{hostOf(room, name), cmp.Or(all.during(allNights), b.Guest), name, all, &b.Fold, &room.Room, stay.switched()}
 }
@@ -268,7 +269,7 @@ func (m *Month) add(stay Stay, b *marketplace.BookingDetail, room *marketplace.R
 		return
 	}
 	for _, s := range slept {
-		rows := stay.rows(s, s.Slept)
+		rows := stay.AsRecorded().rows(s, s.Slept)
 		for _, r := range rows {
 			line.First, line.Last = cmp.Or(line.First, r.From), r.From+marketplace.Date(r.Nights)-1
 		}
@@ -278,7 +279,7 @@ func (m *Month) add(stay Stay, b *marketplace.BookingDetail, room *marketplace.R
 		m.List.Rows = append(m.List.Rows, rows...)
 	}
 	if b.State.In(marketplace.StateConfirmed, marketplace.StateArrived) {
-		booked := b.Dates
+		booked := marketplace.Range{From: max(b.Dates.From, stay.nights.From), To: b.Dates.To}
 		if b.State == marketplace.StateArrived {
 			booked.From = max(booked.From, today)
 		}

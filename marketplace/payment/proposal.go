@@ -24,7 +24,9 @@ func (p Proposal) InBrief() []Row {
 
 // After describes a change to the stay's booking, as if it were agreed on a day.
 func (s Stay) After(b *marketplace.Booking, c *marketplace.BookingChange, on marketplace.Date, to Reader) Proposal {
-	b = b.AsAgreed()
+	if b = b.AsAgreed(); c.Facts.Dates.From != b.Dates.From { // the answer decides the first night
+		s.dues = nil
+	}
 	was, next := s.Of(b), s.Of(b.After(c, on))
 	old, p := was.Rows(to), Proposal{Rows: next.Rows(to), Extra: extraRow(was, next, to)}
 	oldRent := old.Rent.Value

@@ -32,6 +32,7 @@ func (r Row) String() string { return strings.TrimSpace(r.Label + ": " + r.Value
 // Rows are a stay's dates, rent and payers, as emails, guides and screens show them. A row that does not apply is zero.
 type Rows struct {
 	Nights                         marketplace.Range
+	Days                           marketplace.StayDays
 	Arrives, Leaves, Rent, Total   Row
 	Trust, Guest, NoPayer, Deposit Row
 
@@ -60,20 +61,17 @@ func thatApply(rows ...Row) []Row {
 // Pounds writes an amount as rows do: "£480" or "£139.50".
 func Pounds(p marketplace.Pence) string { return strings.TrimSuffix(p.String(), ".00") }
 
-// Rows describes the nights as they happened, or else as they are booked.
+// Rows describes the nights as they happened, or else as they are expected.
 func (s Stay) Rows(to Reader) Rows {
-	const inFull = "Monday 2 January 2006"
 	nights := s.ownNights()
 	r := Rows{
 		Nights:  nights,
-		Arrives: Row{Label: "Arrives", Value: nights.From.Time().Format(inFull)},
-		Leaves:  Row{Label: "Leaves", Value: nights.To.Time().Format(inFull)},
+		Days:    s.days,
+		Arrives: s.arrivalRow(),
+		Leaves:  Row{Label: "Leaves", Value: inFull(nights.To)},
 		Rent:    s.rentRow(nights),
 		Total:   s.totalRow(nights, to),
 		Deposit: s.depositRow(to),
-	}
-	if s.arrived {
-		r.Arrives.Label = "Arrived"
 	}
 	if s.left {
 		r.Leaves.Label = "Left"
@@ -92,6 +90,22 @@ func (s Stay) Rows(to Reader) Rows {
 		r.divided = Row{Label: "Rent", Value: r.Total.Value, Detail: s.fromWhom(trust.Rent, guest.Rent, to)}
 	}
 	return r
+}
+
+func inFull(d marketplace.Date) string { return d.Time().Format("Monday 2 January 2006") }
+
+// arrivalRow leaves a late guest's day to the line about her flight, because that may change again.
+func (s Stay) arrivalRow() Row {
+	label, day := s.days.Arrival("Arrived")
+	switch {
+	case day > s.nights.From:
+		return Row{Label: label, Value: inFull(day), Note: "Rent counts from " + dayAndMonth(s.nights.From) + "."}
+	case !day.IsZero():
+		return Row{Label: label, Value: inFull(day)}
+	case s.days.MovesIn > s.days.Booked.From:
+		return Row{Label: "Booked from", Value: inFull(s.days.Booked.From)}
+	}
+	return Row{Label: "Arrives", Value: inFull(s.nights.From)}
 }
 
 // ownNights ends early for a guest who leaves a shared room.

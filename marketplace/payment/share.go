@@ -27,6 +27,7 @@ type otherStay struct {
 	booking marketplace.ID
 	org     string
 	nights  marketplace.Range
+	empty   int // booked nights before those, which a late landing will leave out once the arrival is recorded
 }
 
 var allNights = marketplace.Range{From: marketplace.MinDate, To: marketplace.MaxDate}
@@ -40,8 +41,9 @@ func (s *Stay) seat(b *Booking, bookingsOf func(marketplace.ID) []*Booking) {
 				continue
 			}
 			if s.facts.OrgOn(other.GuestOrg, s.nights.From) == s.facts.OrgOn(s.org, s.nights.From) {
-				nights := marketplace.OwnNights(nightsOf(&other.BookingRow), id, other.Left)
-				g.elsewhere = append(g.elsewhere, otherStay{other.Booking, other.GuestOrg, nights})
+				paid := marketplace.DaysOf(&other.BookingRow, other.Dues).Paid
+				empty := int(paid.From - nightsOf(&other.BookingRow).From)
+				g.elsewhere = append(g.elsewhere, otherStay{other.Booking, other.GuestOrg, marketplace.OwnNights(paid, id, other.Left), empty})
 			}
 		}
 		for _, nights := range s.facts.ImportedNights[id] {

@@ -15,7 +15,7 @@ type Source interface {
 	Bookings(ctx context.Context, f marketplace.BookingFilter) ([]marketplace.BookingRow, error)
 }
 
-// Stay says who pays for one booking. The zero Stay has nothing recorded.
+// Stay says who pays for one booking. Its nights and sums follow a late landing, as the exports will. The zero Stay has nothing recorded.
 type Stay struct {
 	Booking   marketplace.ID
 	Trust     string                   // the name of the guest's organisation
@@ -24,6 +24,8 @@ type Stay struct {
 	Deposit   marketplace.Pence
 	MayChange bool
 
+	days   marketplace.StayDays
+	dues   []marketplace.Due
 	nights marketplace.Range
 	priced marketplace.Stay
 	facts  marketplace.PaymentFacts
@@ -31,10 +33,10 @@ type Stay struct {
 	guests []sharer
 	only   marketplace.ID // see [Stay.For]
 
-	included      marketplace.Included
-	arrived, left bool
-	bookedTo      marketplace.Date
-	enteredOn     marketplace.Date
+	included  marketplace.Included
+	left      bool
+	bookedTo  marketplace.Date
+	enteredOn marketplace.Date
 }
 
 // HostSource is a [Source] that can answer for a host, who cannot list their guest's bookings in other rooms.
@@ -90,16 +92,16 @@ func OfGuests(facts marketplace.PaymentFacts, b *marketplace.BookingDetail, othe
 	for i := range others {
 		all[i] = &others[i]
 	}
-	own := &Booking{BookingRow: b.BookingRow, Everyone: b.Fold.Facts.People, Left: b.Fold.GuestsLeft}
+	own := &Booking{BookingRow: b.BookingRow, Everyone: b.Fold.Facts.People, Left: b.Fold.GuestsLeft, Dues: b.Fold.Dues}
 	s := newStay(facts, own, func(marketplace.ID) []*Booking { return all })
-	s.priced = marketplace.Stay{Week: b.Week, Earlier: b.Fold.Earlier, Began: s.nights.From}
+	s.priced.Earlier = b.Fold.Earlier
 	s.included, s.bookedTo = b.Fold.Included, b.Dates.To
 	s.enteredOn = b.Fold.RequestedAt.Date()
-	s.arrived, s.left = !b.ArrivedOn.IsZero(), !b.LeftOn.IsZero()
+	s.left = !b.LeftOn.IsZero()
 	return s
 }
 
-// WhoPays returns the terms of a booking, without any prices, given the bookings of each guest.
+// WhoPays returns the terms of a booking, given the bookings of each guest. It prices every night at the latest rent.
 func (b *Booking) WhoPays(facts marketplace.PaymentFacts, byGuest map[marketplace.ID][]*Booking) Stay {
 	return newStay(facts, b, func(guest marketplace.ID) []*Booking { return byGuest[guest] })
 }
@@ -107,8 +109,9 @@ func (b *Booking) WhoPays(facts marketplace.PaymentFacts, byGuest map[marketplac
 func newStay(facts marketplace.PaymentFacts, b *Booking, bookingsOf func(marketplace.ID) []*Booking) Stay {
 	s := Stay{
 		Booking: b.Booking, Trust: facts.OrgName, MayChange: facts.MayChange,
-		facts: facts, org: b.GuestOrg, nights: nightsOf(&b.BookingRow),
+		facts: facts, org: b.GuestOrg, days: marketplace.DaysOf(&b.BookingRow, b.Dues), dues: b.Dues,
 	}
+	s.nights, s.priced = s.days.Paid, marketplace.Stay{Week: b.Week, Began: s.days.Paid.From}
 	s.seat(b, bookingsOf)
 	s.resolve()
 	return s
@@ -214,8 +217,11 @@ func (s Stay) AsOf(then marketplace.Clock) Stay {
 	return s
 }
 
-// Nights returns them as they happened, or else as they are booked.
+// Nights returns them as they happened, or else as they are expected.
 func (s Stay) Nights() marketplace.Range { return s.nights }
+
+// Days returns the stay's 3 first days.
+func (s Stay) Days() marketplace.StayDays { return s.days }
 
 // HasLeft reports whether a departure is recorded.
 func (s Stay) HasLeft() bool { return s.left }

@@ -61,7 +61,7 @@ func AgreementWith(b *marketplace.BookingDetail, r *marketplace.RoomDetail, pay 
 				fmt.Sprintf("%s (the host) agrees that %s (the guest) can live in a furnished room at %s.",
 					cmp.Or(b.HostName, longBlank), cmp.Or(strings.Join(b.GuestNames(), ", "), longBlank), cmp.Or(b.Address, longBlank)),
 				fmt.Sprintf("The stay starts on %s and ends on %s. It can only start after the host has checked each adult’s right to rent.",
-					b.WholeStay().From.Long(), b.Dates.To.Long()))...),
+					b.Fold.Days().Paid.From.Long(), b.Dates.To.Long()))...),
 			section("Rent", rentClauses(b, pay)...),
 			section("Deposit", deposit+" The host will pay it back when the stay ends, minus any unpaid rent and the cost of any damage.",
 				r.MoneyNote(b.Week, today).Text),
@@ -74,8 +74,9 @@ func AgreementWith(b *marketplace.BookingDetail, r *marketplace.RoomDetail, pay 
 }
 
 func rentClauses(b *marketplace.BookingDetail, pay Payment) []string {
+	_, total := b.Fold.Expected()
 	all := []string{fmt.Sprintf("The rent is %s. The total for the stay is %s. The rent includes %s.",
-		b.Fold.Rents(), b.Total, cmp.Or(strings.Join(b.Fold.Included.Names(), ", "), longBlank))}
+		b.Fold.Rents(), total, cmp.Or(strings.Join(b.Fold.Included.Names(), ", "), longBlank))}
 	if all = append(all, pay.Sentences...); len(pay.Sentences) == 0 {
 		all = append(all, "The rent is paid by "+longBlank+" to "+longBlank+".")
 	}

@@ -176,7 +176,8 @@ func Nights(l Ledger) Report {
 	r.Notes = []string{
 		"“Nights slept” are nights that guests have stayed, up to the date of this report. " +
 			"“Nights planned” are future nights that have been agreed. " +
-			"If several people share a room, each night is counted once.",
+			"If several people share a room, each night is counted once. " +
+			"Nights slept and the saving include any nights when a room was kept for a late guest.",
 		"The saving is the area’s average rent for a room minus the agreed rent, for the nights that guests have stayed. " +
 			"The average comes from the rent cap that applied when the rent was set. " +
 			"If the rent includes bills or meals, the rent cap’s extra amounts for these are added to the average. " +

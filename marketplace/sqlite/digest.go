@@ -93,7 +93,8 @@ func hashState(kind marketplace.AggregateKind, value any, all []storedEntry, out
 var stateBuffers = sync.Pool{New: func() any { return new([]byte) }}
 
 // appendState encodes a value: integers as varints, strings and lists with their length, maps sorted by key, pointers
-// with a presence byte. All struct fields count, unexported ones too, by order and not by name.
+// with a presence byte. All struct fields count, unexported ones too, by order and not by name. A field that no fold
+// sets is left out if it is tagged state:"-".
 func appendState(b []byte, v reflect.Value) []byte {
 	return encoderOf(v.Type())(b, v)
 }
@@ -145,6 +146,9 @@ func structEncoder(t reflect.Type) stateEncoder {
 	fields := make([]stateEncoder, t.NumField())
 	for i := range fields {
 		fields[i] = lazyEncoder(t.Field(i).Type)
+		if t.Field(i).Tag.Get("state") == "-" {
+			fields[i] = func(b []byte, _ reflect.Value) []byte { return b }
+		}
 	}
 	return func(b []byte, v reflect.Value) []byte {
 		for i, f := range fields {

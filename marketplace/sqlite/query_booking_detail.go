@@ -232,7 +232,7 @@ func (a *asking) fillSteps(ctx context.Context, d *marketplace.BookingDetail) er
 	return nil
 }
 
-// booking folds a booking with its room, and opens its right to rent checks.
+// booking folds a booking with its room, adds when its guests come, and opens its right to rent checks.
 func (a *asking) booking(ctx context.Context, id marketplace.ID) (*marketplace.Room, *marketplace.Booking, error) {
 	room, err := roomOfBooking(ctx, a.querier, id)
 	if err != nil {
@@ -248,6 +248,9 @@ func (a *asking) booking(ctx context.Context, id marketplace.ID) (*marketplace.R
 	b, ok := f.room.BookingByID(id)
 	if !ok {
 		return nil, nil, notHere("booking")
+	}
+	if b, err = a.landed(ctx, b); err != nil {
+		return nil, nil, err
 	}
 	return f.room, b, b.OpenChecks(func(ref marketplace.Ref) (map[marketplace.Field]string, error) {
 		return a.s.opened(ctx, a.querier, ref)

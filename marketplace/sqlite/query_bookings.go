@@ -209,6 +209,9 @@ func (a *asking) bookings(ctx context.Context, found []int64) ([]marketplace.Boo
 		rows, began = append(rows, r), append(began, entry)
 		return err
 	})
+	if err == nil {
+		err = a.fillMovesIn(ctx, rows)
+	}
 	for i := range rows {
 		if err != nil {
 			return nil, err

@@ -233,6 +233,11 @@ func (a *asking) whoPaysBefore(ctx context.Context, booking marketplace.ID, depa
 	if _, b := src.Booking(booking); b != nil {
 		d.Fold = *b
 	}
+	if d.Fold.Dues = rows[own].Dues; !d.ArrivedOn.IsZero() {
+		dues, err := a.dues(ctx, booking)
+		src.keep(err)
+		d.Fold.Dues = dues[booking]
+	}
 	d.Fold.GuestsLeft = departure.Others(d.Fold.GuestsLeft)
 	if departure.EndsStay() {
 		d.State, d.LeftOn = marketplace.StateArrived, 0
@@ -248,6 +253,9 @@ func (a *asking) fillWhoPays(ctx context.Context, g *notice.Agreement) error {
 	pay, err := a.agreedStay(ctx, g.ID)
 	if err != nil {
 		return err
+	}
+	if g.Stopped { // they are not told of new plans
+		pay = pay.AsRecorded()
 	}
 	mayHaveChanged := !g.PayerAt.IsZero() || g.RentDiffers() || !g.TermsAt.IsZero() && !pay.HasLeft()
 	if g.Stage == notice.Asked || g.Stage == notice.Confirmed || g.Unconfirmed || mayHaveChanged {
@@ -274,9 +282,6 @@ func (s *taskSource) GuestShare(booking, guest marketplace.ID) marketplace.Pence
 	pay, err := s.a.whoPays(s.ctx, booking)
 	if s.keep(err); !pay.Recorded() {
 		return 0
-	}
-	if _, b := s.Booking(booking); b != nil && b.State == marketplace.StateConfirmed {
-		pay = pay.Of(b.AsLanded(b.FirstNight(s.View())))
 	}
 	_, own := pay.For(guest).Parts()
 	return own.Rent

@@ -2,8 +2,10 @@ package sqlite
 
 import (
 	"context"
+	"maps"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
 )
 
 // lateLandings returns the earliest landing of each booking whose arrival is overdue, if that may have moved its first
@@ -55,6 +57,81 @@ func (a *asking) firstNight(ctx context.Context, booking marketplace.ID, booked 
 		}
 	}
 	return marketplace.FirstNightOf(booked, guests...), nil
+}
+
+// mayLandAfterFirstNight is for arrival v and booking b. A day in summer starts an hour before its UTC date.
+const mayLandAfterFirstNight = "(v.at + 3600) / 86400 > b.starts"
+
+// dues returns when the guests of some bookings come. A booking has none if a record has not reached this computer. Someone
+// who is kept from a guest gets her record as it was before the stop, so nothing on their pages changes.
+func (a *asking) dues(ctx context.Context, bookings ...marketplace.ID) (map[marketplace.ID][]marketplace.Due, error) {
+	all, unknown := map[marketplace.ID][]marketplace.Due{}, map[marketplace.ID]bool{}
+	if len(bookings) == 0 {
+		return all, nil
+	}
+	err := a.each(ctx, `SELECT b.id, b.starts, p.arrival, ifnull(v.at, 0), ifnull(v.airport = '' OR v.arranged <> '', 0)
+		FROM json_each(?) j CROSS JOIN booking b ON b.id = unhex(j.value) CROSS JOIN booking_person p ON p.booking = b.booking
+			LEFT JOIN aggregate g ON g.subject = p.arrival LEFT JOIN arrival v ON v.arrival = g.id
+		WHERE p.left_on IS NULL OR b.arrived_on > 0 AND p.left_on > b.arrived_on`, []any{list(bookings)}, func(scan scanner) error {
+		var booking marketplace.ID
+		var firstNight marketplace.Date
+		var due marketplace.Due
+		var mayBeKept bool
+		if err := scan(&booking, &firstNight, &due.Guest, &due.At, &mayBeKept); err != nil {
+			return err
+		}
+		if mayBeKept && due.At.Date() > firstNight {
+			guest, err := a.arrivalAsOf(ctx, due.Guest, 0)
+			if guest == nil {
+				unknown[booking] = true
+				return err
+			}
+			due = guest.Due()
+		}
+		all[booking], unknown[booking] = append(all[booking], due), unknown[booking] || due.At.IsZero()
+		return nil
+	})
+	maps.DeleteFunc(all, func(booking marketplace.ID, _ []marketplace.Due) bool { return unknown[booking] })
+	return all, err
+}
+
+// landed returns a copy of a booking that knows when its guests come.
+func (a *asking) landed(ctx context.Context, b *marketplace.Booking) (*marketplace.Booking, error) {
+	dues, err := a.dues(ctx, b.ID)
+	return b.WithDues(dues[b.ID]), err
+}
+
+// fillDues adds them to the bookings whose nights a landing can still move.
+func (a *asking) fillDues(ctx context.Context, rows []payment.Booking) error {
+	var awaited []marketplace.ID
+	for i := range rows {
+		if rows[i].ArrivedOn.IsZero() && rows[i].State.Open() {
+			awaited = append(awaited, rows[i].Booking)
+		}
+	}
+	dues, err := a.dues(ctx, awaited...)
+	for i := range rows {
+		rows[i].Dues = dues[rows[i].Booking]
+	}
+	return err
+}
+
+// fillMovesIn keeps a list from expecting a guest before she lands.
+func (a *asking) fillMovesIn(ctx context.Context, rows []marketplace.BookingRow) error {
+	var confirmed []marketplace.ID
+	for i := range rows {
+		if rows[i].State == marketplace.StateConfirmed {
+			confirmed = append(confirmed, rows[i].Booking)
+		}
+	}
+	dues, err := a.dues(ctx, confirmed...)
+	for i := range rows {
+		r := &rows[i]
+		if day := marketplace.DaysOf(r, dues[r.Booking]).MovesIn; day > r.Dates.From && r.ArrivedOn.IsZero() {
+			r.MovesIn = day
+		}
+	}
+	return err
 }
 
 // onlyStartsWork is [marketplace.Arrival.OnlyStartsWork].

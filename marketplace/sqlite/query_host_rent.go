@@ -73,7 +73,7 @@ func (a *asking) ownEarnings(ctx context.Context) (map[marketplace.ID]rentpaid.E
 			if err != nil {
 				return nil, err
 			}
-			fromGuests, noPayer := pay.Direct(s, nights)
+			fromGuests, noPayer := pay.AsRecorded().Direct(s, nights)
 			e.FromGuests, e.NoPayer, e.Untold = e.FromGuests+fromGuests, e.NoPayer+noPayer, !departure.On.IsZero()
 		}
 		all[s.Booking] = e

@@ -88,12 +88,33 @@ func (s *Store) HostYears(ctx context.Context, person marketplace.ID) ([]marketp
 		if err := a.describe(ctx, stays); err != nil {
 			return err
 		}
+		if err := a.planFromLandings(ctx, stays); err != nil {
+			return err
+		}
 		l := marketplace.Lettings{Stays: stays}
 		err = a.fillLettings(ctx, &l, person)
 		years = l.Years(a.today)
 		return err
 	})
 	return years, err
+}
+
+// planFromLandings leaves out the nights that a late guest will miss, so that a host expects what the exports will pay.
+func (a *asking) planFromLandings(ctx context.Context, stays []marketplace.Stay) error {
+	for i := range stays {
+		s := &stays[i]
+		if s.Slept.Nights() > 0 || s.Planned.Nights() <= 0 || s.Imported != nil {
+			continue
+		}
+		pay, err := a.whoPays(ctx, s.Booking)
+		if err != nil {
+			return err
+		}
+		if days := pay.Days(); days.Undecided && days.Paid.From > s.Planned.From {
+			s.Planned.From, s.Began = days.Paid.From, days.Paid.From
+		}
+	}
+	return nil
 }
 
 // hostedBy selects the homes or rooms of the person in ?1, including those that leads manage for them.

@@ -14,7 +14,7 @@ import (
 )
 
 // unsettledStays finds the stays whose nights or money may have changed since ?1, and when. Comparing every stay would be slow.
-// What happens to one of a guest's bookings can move her paid nights on a later one.
+// A guest's flight, or what happens to one of her bookings, can move her paid nights on a later one.
 const unsettledStays = `WITH touched (booking, at, itself) AS (
 		SELECT booking, varied_at, 1 FROM booking WHERE varied_at > 0 AND varied_at > ?1
 		UNION ALL SELECT booking, news_at, 0 FROM booking WHERE news_at > 0 AND news_at > ?1
@@ -23,6 +23,9 @@ const unsettledStays = `WITH touched (booking, at, itself) AS (
 		UNION ALL SELECT n.booking, v.lands_since, 1 FROM booking n CROSS JOIN booking_person p ON p.booking = n.booking
 			CROSS JOIN aggregate g ON g.subject = p.arrival CROSS JOIN arrival v ON v.arrival = g.id
 			WHERE n.state = {booking: arrived} AND n.people > 1 AND v.lands_since > ?1
+		UNION ALL SELECT b.booking, max(v.lands_since, b.confirmed_at), 0 FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
+			CROSS JOIN aggregate g ON g.subject = p.arrival CROSS JOIN arrival v ON v.arrival = g.id
+			WHERE b.state = {booking: confirmed} AND (v.lands_since > ?1 OR ` + mayLandAfterFirstNight + `)
 	) SELECT b.id, max(t.at) FROM touched t CROSS JOIN booking n ON n.booking = t.booking
 		CROSS JOIN booking_person p ON p.booking = t.booking CROSS JOIN booking_person q ON q.arrival = p.arrival
 		CROSS JOIN booking b ON b.booking = q.booking

@@ -86,7 +86,7 @@ func (a *asking) pastStaysUnderNewDefaults(ctx context.Context, oldest marketpla
 	return accepted, nil
 }
 
-// termsOfStays is whoPays for many bookings, without their prices. A new default makes every open stay a candidate.
+// termsOfStays is whoPays for many bookings, at their latest rents. A new default makes every open stay a candidate.
 func (a *asking) termsOfStays(ctx context.Context, wanted map[marketplace.ID]marketplace.Instant) (all []payment.Stay, _ error) {
 	rows, err := a.bookingsOfSameGuests(ctx, slices.Collect(maps.Keys(wanted))...)
 	if err != nil {

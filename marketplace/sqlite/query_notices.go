@@ -172,9 +172,14 @@ func (a *asking) fillGiven(ctx context.Context, all []notice.Agreement) error {
 	if err != nil {
 		return err
 	}
+	expected, err := a.upgradedFor(ctx, settingHappenedFrom)
+	if err != nil {
+		return err
+	}
 	given, tries, err := a.noticesAndTries(ctx, ids)
 	for i := range all {
 		g := &all[i]
+		g.ExpectedFrom = expected
 		g.HeardCancelled, g.Upgraded, g.ComparedFrom, g.PromisedFrom = misled[g.ID], upgraded, compared, promised
 		g.Given, g.Unanswered = given[g.ID], tries[g.ID]
 		g.LeftEarly = g.HasUntoldDeparture()

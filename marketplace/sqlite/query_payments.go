@@ -232,10 +232,14 @@ func (a *asking) booksFor(ctx context.Context, org string, host marketplace.ID) 
 
 // bookingsOfSameGuests returns some bookings, and all the others that their guests are on.
 func (a *asking) bookingsOfSameGuests(ctx context.Context, bookings ...marketplace.ID) ([]payment.Booking, error) {
-	return a.paidBookings(ctx, ` WHERE b.booking IN (SELECT other.booking FROM booking this
+	rows, err := a.paidBookings(ctx, ` WHERE b.booking IN (SELECT other.booking FROM booking this
 		CROSS JOIN booking_person guest ON guest.booking = this.booking
 		CROSS JOIN booking_person other ON other.arrival = guest.arrival
 		WHERE this.id IN (SELECT unhex(value) FROM json_each(?)))`, list(bookings))
+	if err != nil {
+		return nil, err
+	}
+	return rows, a.fillDues(ctx, rows)
 }
 
 // paidBookings returns the matching bookings b, with who is on each.

@@ -168,8 +168,9 @@ func (r *reader) wordPlan(p coming.Plan, t task) Coming {
 		src.DescribePlan(&p)
 	}
 	c := Coming{Task: marketplace.Task{Kind: t.kind, About: p.ID, Due: t.due}, Close: t.urgent, Changes: p.Changes(), Lines: p.Lines()}
-	names, when, verb := p.Names(), p.When(r.today), "is"
-	if len(p.Guests) > 1 {
+	first := p.FirstToCome()
+	names, when, verb := first.Names(), p.When(r.today), "is"
+	if len(first.Guests) > 1 {
 		verb = "are"
 	}
 	switch {

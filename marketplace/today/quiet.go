@@ -31,7 +31,7 @@ func (r *reader) quietOfRecord(t *task, b *taskrows.Booking) marketplace.Quiet {
 	j := r.journeyOf(b.Arrival)
 	isCheck := t.kind == marketplace.TaskRightToRent
 	switch {
-	case isCheck && b.ArrivedOn.IsZero() && b.Dates.From > r.today && (j == nil || j.Lands.Date() > r.today && !j.InUK):
+	case isCheck && b.ArrivedOn.IsZero() && t.due.Date() > r.today && (j == nil || j.Lands.Date() > r.today && !j.InUK):
 		return marketplace.QuietNotYet
 	case j != nil && j.Tries.Count >= worryingTries:
 	case isCheck && r.isOld(b.Dates.To), !isCheck && r.isOld(t.due.Date()) && r.doubtAbout(b) == "":

@@ -7,7 +7,7 @@ import (
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/internal/taskrows"
 )
 
 // findStayTasks finds what an agreed stay needs around its first and last nights.
@@ -48,27 +48,47 @@ func (r *reader) findStayTasks(b booking) {
 	}
 }
 
-// addArrival asks about the night on which the guests probably came. Its age counts from then.
+// daysOf only reads the whole booking if a guest may land late.
+func (r *reader) daysOf(b *taskrows.Booking) marketplace.StayDays {
+	if b.LandsLate {
+		if _, whole := r.CheckedBooking(b.ID); whole != nil {
+			return whole.Days()
+		}
+	}
+	return marketplace.DaysOf(&marketplace.BookingRow{State: b.State, Dates: b.Dates, ArrivedOn: b.ArrivedOn, LeftOn: b.LeftOn}, nil)
+}
+
+// addArrival asks about the day on which the guests probably came, once it has come. Its age counts from their first paid night.
 func (r *reader) addArrival(b booking) {
-	stay := r.stayOf(b.Booking)
-	night := stay.FirstNight()
-	if i := slices.IndexFunc(r.rows.Plans, func(p coming.Plan) bool { return p.ID == b.ID }); i >= 0 { // a host has no journeys
-		night = max(night, r.rows.Plans[i].FirstNight.On)
+	days := r.daysOf(b.Booking)
+	if days.MovesIn > r.today {
+		return
 	}
-	if night > r.today {
-		night = b.Dates.From
-	}
-	r.addForBooking(b, marketplace.TaskMarkArrived, startOf(night), func(row marketplace.BookingRow) text {
-		on := night
-		if b.forGuest {
-			on = max(stay.AtDoor(night), marketplace.DayAtDoor(night, r.ArrivalRow(b.Arrival).At))
+	r.addForBooking(b, marketplace.TaskMarkArrived, startOf(days.Paid.From), func(row marketplace.BookingRow) text {
+		guests, stay := row.AllGuests(), r.stayOf(b.Booking)
+		if b.Shared && b.LandsLate {
+			guests = cmp.Or(r.firstToCome(b.ID), guests)
+		}
+		title := fmt.Sprintf("Did %s arrive on %s?", guests, days.MovesIn.Long())
+		if days.MovesIn > b.Dates.To {
+			title = fmt.Sprintf("Did %s stay at %s?", guests, row.RoomTitle)
 		}
 		return text{
-			title:  fmt.Sprintf("Did %s arrive on %s?", row.AllGuests(), on.Long()),
+			title:  title,
 			detail: fmt.Sprintf("Record whether they arrived at %s. Their nights will not be counted until you do.", row.RoomTitle),
 			also:   sentences(stay.First().AsAgreed(), r.doubtAbout(b.Booking)),
 		}
 	})
+}
+
+// firstToCome leaves out a sharer who lands later.
+func (r *reader) firstToCome(booking marketplace.ID) string {
+	_, b := r.CheckedBooking(booking)
+	if b == nil {
+		return ""
+	}
+	names, _ := r.Party(b)
+	return plural.And(b.FirstToCome(names))
 }
 
 const taskAgreeLeaving marketplace.TaskKind = "agree_leaving"
@@ -137,9 +157,9 @@ func (r *reader) findRightToRent(b booking) {
 	if b.Dates.From > r.today+window {
 		return
 	}
-	if !b.OldestCheck.IsZero() {
+	if !b.OldestCheck.IsZero() || b.LandsLate {
 		lasts := marketplace.Date(28 * marketplace.RuleOn("right_to_rent_follow_up", r.today).Number) // days, at least
-		if b.OldestCheck >= max(due-window, r.today+window-lasts) {
+		if !b.LandsLate && b.OldestCheck >= max(due-window, r.today+window-lasts) {
 			return
 		}
 		room, whole := r.CheckedBooking(b.ID)
@@ -153,7 +173,7 @@ func (r *reader) findRightToRent(b booking) {
 	}
 	r.addForBooking(b, marketplace.TaskRightToRent, startOf(due), r.rightToRentText)
 	// Many hosts can only make the check when the guest reaches their door.
-	r.tasks[len(r.tasks)-1].allDay = b.ArrivedOn.IsZero()
+	r.tasks[len(r.tasks)-1].allDay = b.ArrivedOn.IsZero() || b.LandsLate
 }
 
 // rightToRentHeadline says how many of the checks are past their day.
@@ -187,9 +207,13 @@ func (r *reader) rightToRentText(row marketplace.BookingRow) text {
 	if !b.OldestCheck().IsZero() {
 		again = " again"
 	}
-	check := room.RightToRent(b, r.now)
+	check, adults := room.RightToRent(b, r.now), b.AdultChecks(r.today)
+	next := slices.IndexFunc(adults, func(c marketplace.AdultCheck) bool { return c.DueBy == check.DueBy })
+	if next >= 0 && len(b.Dues) > 1 && len(names) == len(b.Facts.People) { // sharers can have different days
+		row.Guest = b.AdultName(adults[next].Adult, names)
+	}
 	title := fmt.Sprintf("Check %s’s right to rent%s before %s", row.Guest, again, check.DueBy.Long())
-	if b.ArrivedOn.IsZero() && b.Dates.From == r.today {
+	if b.ArrivedOn.IsZero() && check.DueBy == r.today {
 		title = fmt.Sprintf("Check %s’s right to rent%s today, before they move in", row.Guest, again)
 	}
 	if check.Due && check.DueBy < r.today {

@@ -183,9 +183,9 @@ func (e *Event) describe(stay *probable.Stay, b *marketplace.BookingDetail, now 
 	}
 	_, doubt := probable.Begun(stay, b) // an arrival can be recorded before its first night has passed
 	e.Doubt = cmp.Or(doubt, stay.LateLanding())
-	day := stay.AtDoor(e.On)
+	day, guests := stay.AtDoor(e.On), cmp.Or(plural.And(b.Fold.FirstToCome(b.Names)), guests)
 	if e.Words = guests + " arrived at “" + b.RoomTitle + "” on " + day.Long(); day != e.On {
-		e.Note = cmp.Or(stay.First().AsAgreed(), "Their landing is after midnight, so their first night is "+e.On.Long()+".")
+		e.Note = cmp.Or(stay.First().AsAgreed(), "Rent counts from the night before, "+e.On.Long()+".")
 	}
 }
 

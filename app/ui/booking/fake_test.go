@@ -152,7 +152,7 @@ func staying(side marketplace.Side) *fake {
 	f := confirmed(side, date(2026, 11, 11))
 	b := &f.detail.Fold
 	b.State, b.ArrivedOn = marketplace.StateArrived, date(2026, 11, 11)
-	f.detail.ArrivedOn = b.ArrivedOn
+	f.detail.ArrivedOn, b.Dues = b.ArrivedOn, []marketplace.Due{{At: marketplace.LandingOn(b.ArrivedOn)}}
 	f.detail.Steps = append(f.detail.Steps, marketplace.StepRow{At: at(21, 8, 55), Who: host, What: "marked the arrival on 11 November 2026"})
 	f.actions()
 	return f

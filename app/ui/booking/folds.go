@@ -35,10 +35,11 @@ func (s *screen) terms() section {
 func (s *screen) priceFacts() (facts []parts.Fact) {
 	add := func(label, value string) { facts = append(facts, parts.Fact{Label: label, Value: value}) }
 	if s.b.Agreed() && s.goesAhead() {
-		add("Total booked", s.b.Total.String()+" for "+plural.Of(s.b.WholeStay().Nights(), "night"))
+		nights, total := s.b.Fold.Expected()
+		add("Total booked", total.String()+" for "+plural.Of(nights.Nights(), "night"))
 	}
 	if nights, rent := s.b.Fold.SleptBy(s.today()); nights > 0 {
-		add("Nights stayed", plural.Of(nights, "night")+" ("+rent.String()+" in rent)")
+		add("Nights counted", plural.Of(nights, "night")+" ("+rent.String()+" in rent)")
 	}
 	if pay := s.b.pay; pay.Recorded() && s.goesAhead() {
 		summary := pay.Summary()

@@ -166,7 +166,7 @@ func (f *moveForm) update() {
 			facts = append(facts, f.oldStay(moved))
 		}
 		recordsArrival := next.ArrivedOn.IsZero() && f.answer.Value() != notYet
-		if recordsArrival && next.Dates.From < moved && moved < next.Dates.To { // the rent starts when they move in
+		if recordsArrival && next.Dates.From <= moved && moved < next.Dates.To { // the rent starts when they move in
 			stay = stay.Corrected(&next, marketplace.Range{From: moved, To: next.Dates.To}, nil)
 		}
 	}

@@ -43,11 +43,12 @@ const maxCorrectionDays = 731
 func (s *screen) arrived() {
 	last := s.today()
 	question, hint := "When did they arrive?", "Enter the date of their first night. If they arrived after midnight, enter the day before."
-	if first := s.b.plan.FirstNight; first.Kept {
-		question, hint = "First night to count", first.AsAgreed()+" A later date lowers the rent."
+	days := s.b.Fold.Days()
+	if days.MovesIn > days.Paid.From && !days.Undecided {
+		question, hint = "First night to count", "Rent counts from "+days.Paid.From.Long()+". A later date lowers the rent."
 	}
 	d, on := s.dayField(question, hint, last-maxCorrectionDays, last,
-		min(max(s.b.Dates.From, s.b.firstNight, s.b.plan.FirstNight.On), marketplace.NightOf(s.now())))
+		min(max(s.b.Dates.From, days.Paid.From), marketplace.NightOf(s.now())))
 	ui.ActForm{
 		Title: "Record that " + s.guest() + " arrived", Verb: "Record arrival", Cancel: "Not yet",
 		Toast:   "You have recorded that " + s.guest() + " arrived.",

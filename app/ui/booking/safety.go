@@ -80,7 +80,7 @@ func (s *screen) feedback() section {
 }
 
 func (s *screen) questionButtons(src safety.Source) (all []fyne.CanvasObject) {
-	stayed := !s.b.ArrivedOn.IsZero() || s.b.State == marketplace.StateConfirmed && s.b.Dates.From <= s.today()
+	stayed := !s.b.ArrivedOn.IsZero() || s.b.State == marketplace.StateConfirmed && s.b.DueOn() <= s.today()
 	offer := func(possible bool, label string, from marketplace.Side) {
 		if stayed && possible {
 			all = append(all, compact(label, func() {

@@ -14,7 +14,6 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/caution"
-	"settle.example/settle/internal/feature/probable"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/coming"
@@ -47,8 +46,6 @@ type pageData struct {
 	mayAgree   bool // the user can record the host's agreement
 	packSent   bool // and still up to date
 	reinstated bool // another booking has taken its place
-
-	firstNight marketplace.Date // the probable one, while the arrival is overdue
 
 	housed  bool     // no guest needs another room in its place
 	misfits []string // why the room needs checking
@@ -208,15 +205,6 @@ func (s *screen) read(ctx context.Context) (b pageData, err error) {
 	}
 	if source, ok := s.data.(caution.Source); ok && slices.Contains(b.Actions, marketplace.ActAgree) {
 		b.beforeAgreeing = caution.Load(ctx, source, marketplace.AnswerChange{Booking: s.id, Agree: true}).Sentences(caution.Read)
-	}
-	if source, ok := s.data.(probable.Source); ok && b.Fold.ArrivalOverdue(s.today()) {
-		known, err := source.KnownStays(ctx, []marketplace.ID{s.id})
-		if err != nil {
-			return b, err
-		}
-		if stay := known[s.id]; stay != nil {
-			b.firstNight = stay.FirstNight()
-		}
 	}
 	if err = s.readPayment(ctx, &b); err != nil {
 		return b, err

@@ -116,10 +116,10 @@ func (s *screen) heading() string {
 	case marketplace.StateConfirmed:
 		switch {
 		case s.b.Clearance.Stopped || s.b.Problem() != "":
-		case s.b.Dates.From < s.today():
+		case s.b.DueOn() < s.today():
 			return marketplace.DidTheyArrive
 		default:
-			return s.b.Status() + ", guest arrives " + standing.Day(s.today(), s.b.Dates.From)
+			return s.b.Status() + ", guest arrives " + standing.Day(s.today(), s.b.DueOn())
 		}
 	case marketplace.StateArrived:
 		return s.nightsLeft()
@@ -230,7 +230,7 @@ func (s *screen) next() string {
 // nextOfStay asks for an arrival or departure that is overdue.
 func (s *screen) nextOfStay() string {
 	switch {
-	case s.b.State == marketplace.StateConfirmed && s.b.Dates.From < s.today():
+	case s.b.State == marketplace.StateConfirmed && s.b.DueOn() < s.today():
 		return s.prompt("Record whether the guest arrived. Their stay will not be counted until you do.")
 	case s.b.Dates.To < s.today():
 		return s.prompt("Record when the guest left, so that their stay is counted correctly.")

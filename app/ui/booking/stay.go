@@ -16,12 +16,13 @@ import (
 // stayCard has the booking's state and actions, its dates and people, and who pays.
 func (s *screen) stayCard() fyne.CanvasObject {
 	rows := s.rows()
+	arrives := s.arrivalFact(rows.Days)
 	if !s.goesAhead() && s.b.ArrivedOn.IsZero() {
-		rows.Arrives.Label, rows.Leaves.Label = "Was due to arrive", "Was due to leave"
+		arrives.Label, rows.Leaves.Label = "Was due to arrive", "Was due to leave"
 	}
 	card := append(s.state(),
 		parts.Figures(
-			s.dayFact(rows.Arrives.Label, rows.Nights.From, s.b.WholeStay().From),
+			arrives,
 			s.dayFact(rows.Leaves.Label, rows.Nights.To, s.b.Dates.To),
 			factOf(rows.Rent)),
 		parts.Facts(s.people(rows.Total)...))
@@ -38,6 +39,22 @@ func (s *screen) stayCard() fyne.CanvasObject {
 
 // goesAhead reports whether the stay has happened, or still can.
 func (s *screen) goesAhead() bool { return s.b.State.Open() || s.b.Agreed() && !s.b.ArrivedOn.IsZero() }
+
+// arrivalFact gives the day of moving in, with whichever other first day explains the rent.
+func (s *screen) arrivalFact(days marketplace.StayDays) parts.Fact {
+	label, day := days.Arrival("Arrived")
+	if day.IsZero() {
+		label, day = "Arrives", days.MovesIn
+	}
+	if day > days.Booked.To { // a task asks for new dates
+		label, day = "Booked from", days.Booked.From
+	}
+	f := s.dayFact(label, day, s.b.WholeStay().From)
+	if day > days.Paid.From {
+		f.Detail = "rent counts from " + s.day(days.Paid.From)
+	}
+	return f
+}
 
 func (s *screen) dayFact(label string, day, booked marketplace.Date) parts.Fact {
 	f := parts.Fact{Label: label, Value: s.day(day), Detail: day.Time().Format("Monday")}

@@ -155,7 +155,7 @@ func (s *hosting) verb(r marketplace.RoomRow) (string, func()) {
 func next(r marketplace.RoomRow) string {
 	switch {
 	case !r.NextFrom.IsZero():
-		return "The next guest arrives on " + r.NextFrom.Long() + "."
+		return "The next booking starts on " + r.NextFrom.Long() + "."
 	case r.Open > 0:
 		return xwidget.CountOf(r.Open, "active booking or request", "active bookings or requests") + "."
 	}

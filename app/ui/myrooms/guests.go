@@ -198,12 +198,8 @@ func (s *hosting) stayCard(p *ownpage.Page, b stay, rooms []marketplace.RoomRow)
 	}
 	suspended := slices.ContainsFunc(rooms, func(r marketplace.RoomRow) bool { return r.Room == b.Room && r.State == marketplace.RoomSuspended })
 	view := buttonTo(s.desk, xwidget.Quiet, "View booking", ui.ToID(ui.PageBooking, b.Booking))
-	terms := termRows(b.terms)
-	if b.plan.FirstNight.Undecided { // so is the total
-		terms = parts.Rows(parts.Terms(b.terms.Leaves, b.terms.Rent)...)
-	}
 	return parts.Card(parts.Head(b.title(s.desk.Now(), suspended), strings.Join(notes, " · "), report, view),
-		ownpage.Warning(b.plan.Changes()...), terms, parts.Sentences(ownpage.Facts(b.details()...)...))
+		ownpage.Warning(b.plan.Changes()...), termRows(b.terms), parts.Sentences(ownpage.Facts(b.details()...)...))
 }
 
 // title only says that someone is coming or staying while nothing puts that in doubt.
@@ -219,6 +215,9 @@ func (b *stay) title(now time.Time, suspended bool) string {
 		return who + is + " staying"
 	case b.State != marketplace.StateConfirmed || suspended || b.plan.InDoubt():
 	case b.plan.IsClose(marketplace.InstantOf(now)):
+		if first := b.plan.FirstToCome(); len(first.Guests) == 1 && b.People > 1 {
+			who, is = first.Names(), " is"
+		}
 		return who + is + " coming " + b.plan.When(day)
 	case b.plan.Day() >= day:
 		return who + is + " coming to stay"

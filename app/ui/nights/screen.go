@@ -247,6 +247,7 @@ func (s *screen) Help() []ui.HelpSection {
 	everyone := []ui.HelpSection{
 		{Heading: "How nights are counted", Body: "Nights are counted from the day a guest arrives until the day they " +
 			"leave, using the dates recorded in Settle. If 2 people share a room for a night, this counts as 1 night. " +
+			"Nights and savings include any nights when a room was kept for a late guest. " +
 			"Future nights are not included in the total. If they have been agreed, they are shown separately as planned nights. " +
 			"Past nights of a confirmed booking are shown as “not recorded yet” until someone records that the guest arrived."},
 		{Heading: "How help is counted", Body: report.HelpCounted},

@@ -15,12 +15,13 @@ var (
 // BedOf returns the state of an arrival's bed, in the words that Gaps uses.
 func BedOf(r *marketplace.ArrivalRow, now time.Time) marketplace.Provided {
 	today, booked := marketplace.DateOf(now), !r.Booking.IsZero() && r.BedState != marketplace.StateDraft
+	isStillToFly := r.Airport != "" && r.At.Date() >= today
 	switch g := r.BedGap; {
 	case g.Kind != 0 && (g.Kind != marketplace.GapBed || r.BedState != marketplace.StateRequested):
 		return g.Provided()
 	case r.Closed:
 		return closedArrival
-	case booked && r.BedState == marketplace.StateConfirmed && !r.BedFrom.IsZero() && r.BedFrom < today:
+	case booked && r.BedState == marketplace.StateConfirmed && !r.BedFrom.IsZero() && r.BedFrom < today && !isStillToFly:
 		return marketplace.Provided{State: marketplace.ProvisionDone, Label: marketplace.DidTheyArrive}
 	case booked && r.BedState.In(marketplace.StateRequested, marketplace.StateAccepted):
 		return marketplace.Provided{State: marketplace.ProvisionAsked, Label: Word(r.BedState)}

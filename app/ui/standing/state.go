@@ -49,10 +49,10 @@ func Next(b marketplace.BookingRow, now time.Time) (string, look.Tone) {
 		}
 		return "Lead has " + remains(now, b.Deadline) + " left", deadlineTone(b, now, false)
 	case marketplace.StateConfirmed:
-		if b.Dates.From < today {
+		if b.DueOn() < today {
 			return marketplace.DidTheyArrive, look.Danger
 		}
-		return "Arrives " + Day(today, b.Dates.From), dateTone(b.Dates.From - today)
+		return "Arrives " + Day(today, b.DueOn()), dateTone(b.DueOn() - today)
 	case marketplace.StateArrived:
 		if b.Dates.To < today {
 			return "Did they leave?", look.Danger

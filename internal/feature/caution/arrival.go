@@ -22,7 +22,7 @@ func (c *checker) arrivingTonight(drafts []marketplace.Draft) error {
 		lost.Slept = marketplace.Range{From: cmp.Or(b.ArrivedOn, b.Dates.From), To: arrival.On}
 		if nights := lost.Slept.Nights(); nights > 0 {
 			c.add(Read, "This makes "+arrival.On.Long()+" the first night, so "+plural.Of(nights, "night")+" and "+lost.Rent().String()+
-				" of rent will not count. If the guest arrived on "+lost.Slept.From.Long()+", record the arrival again with that date (--on).")
+				" of rent will not count. If rent should count from "+lost.Slept.From.Long()+", record the arrival again with that date (--on).")
 		}
 	}
 	return nil

@@ -74,12 +74,10 @@ func preview(v marketplace.View, c marketplace.CorrectBooking, pay payment.Stay,
 	}
 	b, _ := r.BookingByID(c.Booking)
 	now := marketplace.InstantOf(v.Now())
-	var landing marketplace.FirstNight
-	leavesFirstNight := len(drafts) > 0 && after.Dates.From == b.Dates.From // no change at all prices the kept dates
-	if b.State == marketplace.StateConfirmed && leavesFirstNight {
-		landing = b.FirstNight(v)
+	if len(drafts) > 0 && after.Dates.From == b.Dates.From { // no change at all prices the kept dates
+		b, after = b.Landed(v), after.Landed(v)
 	}
-	p := Preview{Before: totals(b.AsLanded(landing), pay, nil, now), After: totals(after.AsLanded(landing), pay, drafts, now)}
+	p := Preview{Before: totals(b, pay, nil, now), After: totals(after, pay, drafts, now)}
 	p.Changes = len(drafts) > 0
 	if !p.Changes {
 		return p, nil
@@ -142,6 +140,9 @@ func (p *Preview) whoAnswers(agreed, byLead bool, after *marketplace.Booking, no
 
 func totals(b *marketplace.Booking, pay payment.Stay, drafts []marketplace.Draft, now marketplace.Instant) (t Totals) {
 	t.dates, t.Rent = b.Counted(now)
+	if b.Days().Undecided {
+		t.dates, t.Rent = b.Expected()
+	}
 	t.Nights = t.dates.Nights()
 	if t.Nights == 0 {
 		return Totals{weekly: "None"}

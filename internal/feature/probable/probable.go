@@ -71,7 +71,7 @@ func Begun(s *Stay, b *marketplace.BookingDetail) (begun bool, doubt string) {
 	shown := *b
 	oneIsOnTime := len(s.Journeys) > 1 && s.Lands().Date() == s.Dates.From
 	first := s.First()
-	allowsForDelay := first.On > s.Dates.From || first.Kept || first.BeforeWork || oneIsOnTime
+	allowsForDelay := first.AtDoor > s.Dates.From || first.Kept || first.BeforeWork || oneIsOnTime
 	if s.isOwn() || b.Gap.Cause == marketplace.CauseMoved && allowsForDelay {
 		shown.Gap = marketplace.Gap{}
 	}

@@ -140,6 +140,7 @@ type Booking struct {
 	HasHome             bool             // which has the address
 	NeedsCheck          bool             // of the right to rent
 	OldestCheck         marketplace.Date // zero while an adult has none
+	LandsLate           bool             // a guest may, so only the whole booking can say when they move in
 	Changes             []Change         // open ones, the earliest deadline first
 }
 

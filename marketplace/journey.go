@@ -292,6 +292,7 @@ type Journey struct {
 	MayTick    bool             // the reader is a lead of theirs, a coordinator or the pastoral person
 	Leads      bool             // and not the pastoral person alone
 	StayUpdate string           // what the guest has yet to hear about her dates, rent or payer
+	NewBill    bool             // her share, or its first night, is not what her last pack said
 	PassOn     bool             // the reader can open what the present leads cannot: see PassOnJourney
 	// Confidant means that the reader is a lead at their trust or the pastoral person, and so may see personal answers.
 	Confidant bool

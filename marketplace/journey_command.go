@@ -187,6 +187,7 @@ type TickStep struct {
 
 	Edition string // of the pack's details, as the user saw them
 	Payer   Clock  // the last change of who pays that the pack had
+	Bills   string // what it said that the guest pays, in one word for each stay
 }
 
 // Tick returns the command for a step of this plan, with the details that the user saw.
@@ -199,7 +200,7 @@ func (j *Journey) Tick(key string, state StepState, on Date) TickStep {
 		c.Told, c.Again = j.told.by(key), key == StepPack && j.packEdited || key == firstCall && j.callsAgain
 	}
 	if state == StepDone && key == StepPack {
-		c.Edition, c.Payer = j.edition(), j.lastPayerChange().Payer
+		c.Edition, c.Payer, c.Bills = j.edition(), j.lastPayerChange().Payer, strings.Join(j.bills(), " ")
 	}
 	return c
 }
@@ -252,6 +253,9 @@ func (c TickStep) Decide(v View) ([]Draft, error) {
 	drafts, err := a.sealAnew(v, fact, fields)
 	for part := range strings.FieldsSeq(c.Edition) {
 		drafts = append(drafts, Draft{Fact: &StepTicked{Arrival: a.ID, Step: editionKey + part, State: StepDone, On: today}})
+	}
+	for bill := range strings.FieldsSeq(c.Bills) {
+		drafts = append(drafts, Draft{Fact: &StepTicked{Arrival: a.ID, Step: billKey + bill, State: StepDone, On: today}})
 	}
 	if c.Payer != 0 && len(ticks[payerTick(c.Payer)]) == 0 {
 		drafts = append(drafts, Draft{Fact: &StepTicked{Arrival: a.ID, Step: payerTick(c.Payer), State: StepDone, On: today}})

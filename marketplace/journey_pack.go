@@ -106,16 +106,21 @@ func (j *Journey) edition() string {
 
 // missedEdits reports whether the last pack was sent from a computer that had not heard of an earlier edit.
 func (p *planner) missedEdits() bool {
-	var sent []string
-	for _, t := range slices.Backward(p.log.ticks) {
+	sent := p.log.afterPack(editionKey)
+	return sent != nil && !strings.HasSuffix(strings.Join(sent, " "), p.edition())
+}
+
+// afterPack returns the ticks that follow the last pack's and have a prefix, without it.
+func (l *journeyLog) afterPack(prefix string) (steps []string) {
+	for _, t := range slices.Backward(l.ticks) {
 		if t.fact.Step == StepPack {
 			break
 		}
-		if part, ok := strings.CutPrefix(t.fact.Step, editionKey); ok {
-			sent = slices.Insert(sent, 0, part)
+		if rest, ok := strings.CutPrefix(t.fact.Step, prefix); ok {
+			steps = slices.Insert(steps, 0, rest)
 		}
 	}
-	return sent != nil && !strings.HasSuffix(strings.Join(sent, " "), p.edition())
+	return steps
 }
 
 // IsDetails reports whether the note changes the pairing's sealed details. For a pickup, they are the driver's number.

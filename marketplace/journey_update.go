@@ -1,6 +1,7 @@
 package marketplace
 
 import (
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -13,6 +14,49 @@ type BedNews struct {
 	Corrected Instant // when a lead corrected the stay
 	Payer     Clock   // when it changed who pays, how or the deposit
 	PayerOn   DeviceID
+
+	Bill Bill // zero unless the stay has nights to come, and the pack can be sent or compared
+}
+
+// Bill is what a guest pays for one booking. Rent and From are zero if she pays nothing.
+type Bill struct {
+	Booking ID
+	Rent    Pence
+	From    Date
+}
+
+// billKey starts the ticks that follow a sent pack's, and have its bills. Older versions pass over them.
+const billKey = "pack_bill_"
+
+func (b Bill) stayKey() string { return fmt.Sprintf("%x_", b.Booking[:6]) }
+
+// tick is stored, so its form must not change.
+func (b Bill) tick() string { return fmt.Sprintf("%s%d_%d", b.stayKey(), b.Rent, b.From) }
+
+// bills has one for each stay with nights to come.
+func (j *Journey) bills() (ticks []string) {
+	for _, b := range j.beds {
+		if bill := b.News.Bill; bill != (Bill{}) {
+			ticks = append(ticks, bill.tick())
+		}
+	}
+	return ticks
+}
+
+// HasSentBill reports whether the last pack recorded what the guest pays. None from before 0.12.0 did.
+func (a *Arrival) HasSentBill() bool { return a.journey.afterPack(billKey) != nil }
+
+// billDiffers compares her share of a stay, and its first night, with her last pack.
+func (p *planner) billDiffers(bill Bill) bool {
+	if bill == (Bill{}) {
+		return false
+	}
+	sent := p.log.afterPack(billKey)
+	if sent == nil || slices.Contains(sent, bill.tick()) {
+		return false
+	}
+	wasInPack := slices.ContainsFunc(sent, func(tick string) bool { return strings.HasPrefix(tick, bill.stayKey()) })
+	return wasInPack || bill.Rent > 0
 }
 
 // payerKey starts a tick that says which change of payer a sent pack had. Older versions pass over it.
@@ -56,6 +100,8 @@ func (p *planner) stayUpdate(tick *StepTicked) string {
 	add(p.anyBed(func(b JourneyBed) bool { return b.News.Corrected > sent.clock.Instant() }), "the stay has been corrected")
 	add(p.missedPayer(sent), "who pays has changed")
 	add(p.anyBed(func(b JourneyBed) bool { return b.News.Sharers > sent.clock.Instant() }), "who shares the room and its rent has changed")
+	p.NewBill = p.anyBed(func(b JourneyBed) bool { return isLive(b) && p.billDiffers(b.News.Bill) })
+	add(p.NewBill && len(all) == 0, "what they pay has changed")
 	return strings.Join(all, "; ")
 }
 

@@ -26,7 +26,7 @@ func (p *Pack) whatChanged() (words string, paysAnew bool) {
 	sameRooms := was.Bed == is.Bed && was.LastBed == is.LastBed
 	add(!sameRooms || was.OwnBed != is.OwnBed, "where you stay")
 	add(sameRooms && (was.Nights != is.Nights || was.InAll != is.InAll), "the dates of your stay")
-	paysAnew = slices.ContainsFunc(p.stays, func(s stay) bool {
+	paysAnew = p.Journey.NewBill || slices.ContainsFunc(p.stays, func(s stay) bool {
 		corrected, _ := s.Fold.LastSurprise()
 		_, share := s.pay.Parts()
 		cameLate := s.ArrivedOn > s.booked.From+1 && s.ArrivedOn > sent.Instant().Date()

@@ -42,6 +42,13 @@ func (p *mailing) extend() {
 
 func (p *mailing) sendPack() { p.do(p.lead, p.journey(p.lead).Tick(m.StepPack, m.StepDone, 0)) }
 
+// sendEarlierPack records no bill, like a version before 0.12.0.
+func (p *mailing) sendEarlierPack() {
+	sent := p.journey(p.lead).Tick(m.StepPack, m.StepDone, 0)
+	sent.Bills = ""
+	p.do(p.lead, sent)
+}
+
 func (p *mailing) moveInWithPack() {
 	p.sendPack()
 	p.goTo(p.dates.From + 3)
@@ -262,7 +269,9 @@ var failedPlans = map[string]func(*mailing){
 		p.equal(p.packStatus(), m.StatusDone)
 	},
 	"upgrading reopens no pack": func(p *mailing) {
-		p.moveInWithPack()
+		p.sendEarlierPack()
+		p.goTo(p.dates.From + 3)
+		p.do(p.lead, m.MarkArrived{Booking: p.booking, On: p.dates.From})
 		p.do(p.lead, p.guestPays())
 		p.extend()
 		p.do(p.host, m.AnswerChange{Booking: p.booking, Agree: true})

@@ -53,7 +53,8 @@ func (a *asking) journey(ctx context.Context, id marketplace.ID, unseal bool) (j
 	if in.KeptAway, err = a.keptFrom(ctx, id); err != nil {
 		return j, err
 	}
-	if err = a.fillBedNews(ctx, traveller{foldKey: foldKey{id: id}, beds: in.Beds}); err != nil {
+	guest := traveller{foldKey: foldKey{id: id}, beds: in.Beds, hasSentBill: in.Arrival.HasSentBill(), maySendPack: unseal}
+	if err = a.fillBedNews(ctx, guest); err != nil {
 		return j, err
 	}
 	if j, err = marketplace.JourneyOf(in); err == nil && unseal {

@@ -21,6 +21,8 @@ type traveller struct {
 	foldKey
 	row                    int64
 	inCare, booked, paired bool
+	hasSentBill            bool
+	maySendPack            bool // this is their whole journey, from which a pack is marked as sent
 	beds                   []marketplace.JourneyBed
 	pairings               []marketplace.JourneyPairing
 }
@@ -47,6 +49,10 @@ func (a *asking) journeysUnderWay(ctx context.Context, scope journeyScope) ([]ta
 func (a *asking) briefJourneys(ctx context.Context, people []traveller, scope journeyScope) ([]taskrows.Journey, error) {
 	if err := a.prepareJourneys(ctx, people); err != nil {
 		return nil, err
+	}
+	for i := range people {
+		guest := a.folded[people[i].id]
+		people[i].hasSentBill = guest != nil && guest.HasSentBill()
 	}
 	if err := a.fillBedNews(ctx, people...); err != nil {
 		return nil, err

@@ -240,6 +240,19 @@ var noDeadline = marketplace.InstantOf(marketplace.MaxDate.Time())
 // urgency orders notices by deadline. News without one, such as that a buddy is confirmed, goes last.
 func (n *Notice) urgency() marketplace.Instant { return cmp.Or(n.Due, noDeadline) }
 
+// OwedFrom returns when a host should have heard of a change or cancellation, while some booked nights are still to come. It
+// is zero for an early departure, which waits until it is safe, and for a change of money alone.
+func (n *Notice) OwedFrom(today marketplace.Date) marketplace.Instant {
+	switch kind := n.Key.Kind; {
+	case n.Room.IsZero() || n.LeftEarly || n.Dates.To <= today:
+	case kind == kindCancelled && n.Cause != news.NoShow && !n.GuestCame:
+		return n.starts()
+	case kind == kindMoved, kind == kindGuests && !n.Staying, kind == kindTerms:
+		return n.Due
+	}
+	return 0
+}
+
 // NeedsAnswer reports whether the notice is a question.
 func (n *Notice) NeedsAnswer() bool {
 	k := n.Key.Kind

@@ -35,7 +35,7 @@ func (r *reader) findPhoneCalls() {
 	for _, all := range calls {
 		n := all[0]
 		call := task{kind: taskTelephone, about: n.ID, arrival: n.Arrival, due: n.Due, leftToOthers: n.LeftToOthers}
-		call.person = cmp.Or(n.Person, n.Room, n.ID)
+		call.person, call.owed = cmp.Or(n.Person, n.Room, n.ID), n.OwedFrom(r.today)
 		if r.startsTonight(&n) { // with no arrival, it neither hides the guest's other tasks nor is hidden by them
 			call.urgent, call.arrival = true, marketplace.ID{}
 		}
@@ -50,7 +50,11 @@ func (r *reader) findPhoneCalls() {
 // startsTonight reports whether a call is to a host who gets a guest tonight, or is being asked to take one.
 func (r *reader) startsTonight(n *notice.Notice) bool {
 	isOn := n.Staying || n.Stage == notice.Asked || n.Stage == notice.Accepted || n.Stage == notice.Confirmed
-	return isOn && !n.LeftEarly && !n.Room.IsZero() && marketplace.NightOf(r.now) <= n.Dates.From && n.Dates.From <= r.today
+	night := max(n.Dates.From, n.FirstNight.AtDoor)
+	if night > n.Dates.From && n.Lands.Date() == night { // a landing after midnight belongs to the night before
+		night = marketplace.NightOf(n.Lands)
+	}
+	return isOn && !n.LeftEarly && !n.Room.IsZero() && marketplace.NightOf(r.now) <= night && night <= r.today
 }
 
 // whyPhone ends the title of a call. It names the guest as the Requests page does.

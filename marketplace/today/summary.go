@@ -120,7 +120,7 @@ func (r *reader) rankTasks(tasks []task) {
 		case t.kind == taskNoNextHome && t.due.Date() < r.today+escalationDays:
 			u = dueToday
 		case t.asksForAnswer() && awaited[t.about]: // one line counts these, and opens the Requests page
-		case timed && (soon.Has(t.due) || t.anyTime && soon.Has(startOf(t.due.Date()))):
+		case timed && (soon.Has(t.due) || t.anyTime && soon.Has(startOf(t.due.Date()))), !t.owed.IsZero() && t.owed < soon.Until:
 			u = dueToday
 		}
 		t.rank, t.urgent, t.landing = int(u), u <= warning, landing[t.arrival]

@@ -272,6 +272,7 @@ type task struct {
 	arrival marketplace.ID // the person it concerns, if any
 	person  marketplace.ID // who a line counts, if they may have several tasks of its kind
 	due     marketplace.Instant
+	owed    marketplace.Instant   // from then on, it is for today until it is done
 	count   int                   // how many tasks it represents, if more than one
 	urgent  bool                  // must be done today; rankTasks also sets this from the table of kinds
 	first   bool                  // goes before every other task

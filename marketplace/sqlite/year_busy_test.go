@@ -32,7 +32,9 @@ var (
 //   - Once the leads have done their tasks, what each host, volunteer and guest believes is true, including each landing and
 //     each payer's share. TestListener tries a fortnight of failed plans, and every other history has no relay.
 //   - The trust's share that a host last heard is what the exports would pay, or she has heard that rent starts when her
-//     guest comes.
+//     guest comes. Each guest last heard the share that she owes.
+//   - No page, email or document gives a trust's share that the exports will not pay, or has a guest arriving before she
+//     lands. TestLateGuests tries more of the stays that put this at risk.
 //   - Pages, packs, hosts and drivers agree on beds, rooms and pickups, and Home's counts match their lists.
 //   - Nights and rent match who slept where, or a task names the difference.
 //   - Every night slept is counted, or a lead is asked before that rent is sent.
@@ -50,6 +52,7 @@ func TestBusyWeeks(t *testing.T) {
 		w.changeUnrecordedStays()
 		w.checkSealedKinds()
 		w.upsetFirstNights()
+		w.checkStories()
 		w.forgetGuests()
 		checkMovesCostNothing(w.t, w.Rand, w.coordinator.store, w.clock, "RTP") // no always-on computer takes its calendars
 	})

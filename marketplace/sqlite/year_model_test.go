@@ -83,6 +83,8 @@ type weekGuest struct {
 	listed   m.Range // the nights of her imported stay
 	heard    m.Date  // when someone last recorded her own words
 
+	bills map[string]string // in her last pack
+
 	paysHerselfAt string // the trust whose list of arrivals says so
 	mayPayHerself bool   // it said so of one of her 2 records
 }

@@ -258,6 +258,13 @@ func (w *week) truthOfMatch(p weekMatch) belief {
 
 var rentAndDates = regexp.MustCompile(`The rent is .*|You do not pay any rent|Your? (trust pays|pay your \w+)`)
 
+var totalInPack = regexp.MustCompile(` (The total for your stay is|Guests who share the room divide).*`)
+
+func (w *week) landsLate(b weekStay) bool {
+	lands, _ := w.firstLanding(b.Guests()...)
+	return lands > b.Dates.From+1
+}
+
 // checkPack sends a guest her first pack, and another whenever someone has a task to. What she then has must be true.
 func (w *week) checkPack(desk *leadDesk, g *weekGuest, p *packs.Pack, text string) {
 	if strings.Contains(text, misspelt) {
@@ -272,13 +279,20 @@ func (w *week) checkPack(desk *leadDesk, g *weekGuest, p *packs.Pack, text strin
 	}
 	// Saving anything can confirm a booking that adds a guest, so these are the stays from before.
 	stays := where(w.staysOf(g), func(b weekStay) bool { return isFirm(b) && w.isUsable(b) && !w.mayBeReplaced(b, g) })
-	if g.pack == "" || cameOn != g.cameOn || step.Changed != "" && !step.Chased.IsZero() {
-		g.pack, g.cameOn = text, cameOn
+	isAsked := g.pack == "" || step.Changed != "" && !step.Chased.IsZero()
+	if !isAsked {
+		w.checkBill(g, p, stays)
+	}
+	if isAsked || cameOn != g.cameOn {
+		g.pack, g.cameOn, g.bills = text, cameOn, billsIn(p)
 		w.attempt(desk.lead, p.MarkSent())
 	}
 	var needed []string
 	hasTwoBeds := func(b weekStay) bool { // so the lead has yet to choose
 		return slices.ContainsFunc(w.staysOf(g), func(x weekStay) bool { return x != b && isFirm(x) && x.Dates.Overlaps(b.Dates) })
+	}
+	if slices.ContainsFunc(stays, w.landsLate) { // who pays for the empty nights only concerns her if checkBill says so
+		text = totalInPack.ReplaceAllString(text, "")
 	}
 	if len(stays) > 0 && !slices.ContainsFunc(stays, hasTwoBeds) {
 		needed = rentAndDates.FindAllString(text, -1)

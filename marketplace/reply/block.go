@@ -53,6 +53,7 @@ func (r *reading) sortLines(lines []typedLine, name []string) {
 			continue
 		}
 		r.doubtful = append(r.doubtful, line.text)
+		r.extra = r.extra || i < top && !line.legal
 		n := note{text: line.text, atWork: atWork}
 		switch text := nounInTitle.ReplaceAllString(contact.ReplaceAllString(line.text, ""), "XX"); {
 		case line.courtesy, (i > top || line.legal && top == len(lines) && len(text) > wrapsAt) && isStandardText(line):

@@ -19,8 +19,8 @@ func (m *Message) isFrom(name, address string) bool {
 }
 
 // readAnswer combines the subject of a link with the sender's own words.
-func (it *Item) readAnswer(s subject, q *question) reading {
-	w, shownName, link := it.readWriting(q.sent), organisation.ReplaceAllString(it.Name, ""), saysNothing
+func (it *Item) readAnswer(s subject, q *question, w writing) reading {
+	shownName, link := organisation.ReplaceAllString(it.Name, ""), saysNothing
 	if s.is(replylink.Accept) || q.newTime && s.is(replylink.StillGo) {
 		link = saysYes
 	} else if s.is(replylink.Decline) {
@@ -51,11 +51,28 @@ func (it *Item) readAnswer(s subject, q *question) reading {
 	return r
 }
 
-// decide judges one email about one question. It does not look at other answers.
-func (p *planner) decide(m Message, s subject, q *question) Item {
+// readReply also reports whether the email has anything that a lead must follow up.
+func (it *Item) readReply(s subject, q *question, sent string) (r reading, isNews bool) {
+	if s.tag.Check != "" {
+		r = it.readAnswer(s, q, it.readWriting(sent))
+		return r, r.isNews(s, q.recorded, it.unseen)
+	}
+	w := it.readByPattern(sent)
+	r = it.readAnswer(s, q, w)
+	// A yes could be meant for an open question, or for a request that has closed without one.
+	mayAnswer := q.open != nil || r.answer == saysYes && q.recorded != saysYes
+	if mayAnswer || r.answer == saysNo || it.unseen || it.partial || s.edited {
+		return r, r.isNews(s, q.recorded, it.unseen)
+	}
+	return r, !w.isOnlyThanks(q.lead+" "+leadIn(it.Body), q.name, organisation.ReplaceAllString(it.Name, ""))
+}
+
+// decide judges one email about one question. It does not look at other answers. sent is as in [Message.readWriting].
+func (p *planner) decide(m Message, s subject, q *question, sent string) Item {
 	it := Item{Message: m, Outcome: ToDecide, About: q.about, IsBooking: q.booking, Summary: q.summary, question: q}
-	n, r, now := q.open, it.readAnswer(s, q), p.now
-	if r.isNews(s, q.recorded, m.unseen) {
+	n, now := q.open, p.now
+	r, isNews := it.readReply(s, q, sent)
+	if isNews {
 		it.task.sender = q.record
 	}
 	if n == nil {
@@ -77,6 +94,10 @@ func (p *planner) decide(m Message, s subject, q *question) Item {
 		it.Reason = cmp.Or(it.Reason, "The plans have changed. Phone them, and find someone else if they cannot help.")
 		return it
 	}
+	if it.declines && q.isLater {
+		it.Reason, it.task.advice = cmp.Or(it.Reason, mayMeanNever), mayMeanNever
+		return it
+	}
 	it.contradicts = r.answer == saysYes && isRefusal(r.notes)
 	plain := it
 	plain.says = r.proposed
@@ -95,6 +116,9 @@ func (p *planner) decide(m Message, s subject, q *question) Item {
 	it.Reason = strings.TrimSpace(it.Reason + " " + note)
 	return it
 }
+
+const mayMeanNever = "They seem to decline the later dates, which may mean that they cannot host at all. " +
+	"Phone them before you record an answer, because the first booking would still apply."
 
 // answer returns the command for an open question, and anything that the lead should know about it.
 func (q *question) answer(accept bool) (command marketplace.Command, note string) {
@@ -124,6 +148,8 @@ func decideClosed(it *Item, s subject, q *question, r reading) (Outcome, string)
 		return ToDecide, undelivered("An email", cmp.Or(q.name, "the host"))
 	case q.newTime && s.tag.Check != q.check:
 		return ToDecide, closedMoved
+	case s.tag.Check == "" && it.task.sender.IsZero() && r.answer != saysNo:
+		return ToDecide, "This email does not answer an open request. " + onlyThanks
 	case s.tag.Check == "":
 		return ToDecide, "This email does not answer an open request. Read it to check whether anything has changed."
 	case q.recorded == saysNothing:

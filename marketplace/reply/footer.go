@@ -1,6 +1,9 @@
 package reply
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // nhsFooter is what NHSmail adds to every email. It is the only text that is hidden from the lead, so it must match exactly.
 var nhsFooter = letters(`This message may contain confidential information. If you are not the intended recipient please:
@@ -17,16 +20,25 @@ func isFooter(line string) bool {
 	return len(key) > 20 && strings.Contains(nhsFooter, key)
 }
 
-// withoutFooter removes the footer, however it is wrapped.
-func withoutFooter(text string) string {
-	var kept strings.Builder
-	last := ""
-	for line := range strings.Lines(text) {
-		if isFooter(line) || letters(line) != "" && isFooter(last+line) {
+// footerIn marks the lines of the footer, however it is wrapped.
+func footerIn(lines []string) []bool {
+	marks, last := make([]bool, len(lines)), ""
+	for i, line := range lines {
+		if marks[i] = isFooter(line) || letters(line) != "" && isFooter(last+line); marks[i] {
 			last = line
 		} else {
 			last = ""
-			kept.WriteString(line)
+		}
+	}
+	return marks
+}
+
+func withoutFooter(text string) string {
+	var kept strings.Builder
+	lines := slices.Collect(strings.Lines(text))
+	for i, isInFooter := range footerIn(lines) {
+		if !isInFooter {
+			kept.WriteString(lines[i])
 		}
 	}
 	return kept.String()

@@ -60,12 +60,9 @@ func (p *planner) decideOuting(m Message, s subject, references []string) (items
 		if q.open != nil {
 			s.tag.Check = q.open.Check() // the outing's check has matched
 		}
-		own := q.sent
-		q.sent += sent
-		it := p.decide(m, s, q)
+		it := p.decide(m, s, q, q.sent+sent)
 		it.First = it.About
 		items = append(items, it)
-		q.sent = own
 	}
 	return items
 }

@@ -226,11 +226,7 @@ func (p *planner) itemsOf(m Message, references []string) (items []Item, err err
 	if group := p.outings[s.tag]; group != nil {
 		items, references = p.decideOuting(m, s, group), nil
 	}
-	for _, reference := range references {
-		if all := p.known[reference]; len(all) > 0 {
-			items = append(items, p.decide(m, s, choose(all, s)))
-		}
-	}
+	items = append(items, p.decideEach(m, s, references)...)
 	switch {
 	case m.bounced:
 		return p.bounces(m, items)
@@ -241,6 +237,28 @@ func (p *planner) itemsOf(m Message, references []string) (items []Item, err err
 	}
 	it, err := p.unasked(m, s, references != nil)
 	return []Item{it}, err
+}
+
+// decideEach lists an email under each record that it refers to. They share one task.
+func (p *planner) decideEach(m Message, s subject, references []string) (items []Item) {
+	var asked []*question
+	var bookings []marketplace.ID
+	var sent strings.Builder
+	for _, reference := range references {
+		if all := p.known[reference]; len(all) > 0 {
+			asked = append(asked, choose(all, s))
+			sent.WriteString(all[0].sent)
+			if all[0].booking {
+				bookings = append(bookings, all[0].about)
+			}
+		}
+	}
+	for _, q := range asked {
+		it := p.decide(m, s, q, sent.String())
+		it.task.bookings = bookings
+		items = append(items, it)
+	}
+	return items
 }
 
 const unknownReference = "Settle cannot find a request with this reference. " +

@@ -37,6 +37,7 @@ type question struct {
 	closed     string            // otherwise, why it cannot be answered
 	expired    bool              // unanswered, and not repeated since; open is then the request as it was
 	newTime    bool              // it asks whether a driver can still go
+	isLater    bool              // it asks whether a guest can come later
 	check      string            // of the new time
 	sent, lead string            // what Settle may have written, and who for
 }
@@ -121,7 +122,7 @@ func choose(all []*question, s subject) *question {
 	if i := slices.IndexFunc(all, func(q *question) bool { return q.isChange(check) }); i >= 0 {
 		return all[i]
 	}
-	if i := slices.IndexFunc(all, func(q *question) bool { return q.open != nil }); i >= 0 && check == "" {
+	if i := slices.IndexFunc(all, func(q *question) bool { return q.open != nil }); i >= 0 && check == "" && !s.isAboutRent() {
 		return all[i]
 	}
 	return all[0]
@@ -165,7 +166,9 @@ func questionsIn(v marketplace.View, id marketplace.ID) ([]*question, error) {
 	}
 	for i := range b.Changes {
 		if b.Changes[i].Facts.Side == marketplace.SideGuest {
-			all = append(all, ofChange(b.ID, &b.Changes[i], now))
+			q := ofChange(b.ID, &b.Changes[i], now)
+			q.isLater = b.ArrivedOn.IsZero() && b.Changes[i].Facts.Dates.From > b.Dates.From
+			all = append(all, q)
 		}
 	}
 	return all, nil

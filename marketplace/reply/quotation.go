@@ -22,8 +22,8 @@ var (
 	ownLink = regexp.MustCompile(`<[^ <>]*\?subject=[^ <>]*>|[^\s<>]*\?subject=[^\s<>]*`)
 	// answerBy matches the letters of the one sentence whose date cannot be worked out later. Its first form is 0.6.0's.
 	answerBy = regexp.MustCompile(`pleaseanswerby\d\d?[a-z]{3,9}\d{8}|please(answer|replyyesorno)by[a-z]{3,6}day\d\d?[a-z]{3,9}\d{4}`)
-	// leadsNumber is from a colleague's draft, and may only be saved on their computer.
-	leadsNumber = regexp.MustCompile(`\d{10,13}reference`)
+	// leadsNumber is from a colleague's draft, and may only be saved on their computer. Its second form is a [pattern].
+	leadsNumber = regexp.MustCompile(`(\d{10,13}|0{1,4})reference`)
 	sentenceEnd = strings.NewReplacer(". ", ".\n", "? ", "?\n")
 )
 
@@ -38,13 +38,32 @@ func (w writing) all() string { return strings.Join(slices.Concat(w.own, w.insid
 
 // readWriting sorts the lines of an email. sent has whatever Settle may have written to the sender.
 func (m *Message) readWriting(sent string) (w writing) {
+	own, quoted := m.divide()
+	w.own = own
+	w.inside, w.below = notSent(quoted, quoted, sent, letters)
+	return w
+}
+
+// readByPattern is [Message.readWriting] for a reply to an email that asked for no answer.
+func (m *Message) readByPattern(sent string) (w writing) {
+	own, quoted := m.divide()
+	w.own = own
+	unnamed := strings.Split(withoutNames(strings.Join(quoted, "\n")), "\n")
+	w.inside, w.below = notSent(quoted, unnamed, withoutNames(sent)+ownLines, pattern)
+	if typed(slices.Concat(w.own, w.inside)) == nil { // they may have typed over a figure, and added nothing
+		return m.readWriting(sent)
+	}
+	return w
+}
+
+// divide separates the quotation from the rest.
+func (m *Message) divide() (own, quoted []string) {
 	lines := strings.Split(strings.NewReplacer("\u00a0", " ", "\u202f", " ", "\ufeff", "", "\u200b", "").Replace(m.Body), "\n")
 	marked := make([]bool, len(lines))
 	for i, line := range lines {
 		marks := quoteMarks.FindString(line)
 		lines[i], marked[i] = strings.TrimSpace(line[len(marks):]), strings.Contains(marks, ">")
 	}
-	var quoted []string
 	toEnd, inHeader, introduced := false, false, false
 	for i := 0; i < len(lines); i++ {
 		line := lines[i]
@@ -68,13 +87,13 @@ func (m *Message) readWriting(sent string) (w writing) {
 		if toEnd || marked[i] {
 			quoted = append(quoted, line)
 		} else {
-			w.own = append(w.own, line)
+			own = append(own, line)
 		}
 	}
 	if quoted != nil {
-		w.inside, w.below = notSent(strings.Split(ownLink.ReplaceAllString(strings.Join(quoted, "\n"), ""), "\n"), sent)
+		quoted = strings.Split(ownLink.ReplaceAllString(strings.Join(quoted, "\n"), ""), "\n")
 	}
-	return w
+	return own, quoted
 }
 
 // letters returns what is left of a line after any mail program. Question marks and emoji count: they can be an answer.
@@ -92,18 +111,22 @@ func letters(line string) string {
 }
 
 // notSent returns the lines that are not made up of whole sentences that were sent, however they are wrapped.
-func notSent(lines []string, sent string) (inside, below []string) {
-	keys := make([]string, len(lines))
-	for i, line := range lines {
-		keys[i] = letters(line)
+// It judges each line by the key of its counterpart in compared.
+func notSent(lines, compared []string, sent string, keyOf func(string) string) (inside, below []string) {
+	if lines == nil {
+		return nil, nil
+	}
+	keys, footer := make([]string, len(lines)), footerIn(lines)
+	for i, line := range compared {
+		keys[i] = keyOf(line)
 	}
 	text := strings.Join(keys, "")
 	left := []byte(text)
 	for _, at := range append(answerBy.FindAllStringIndex(text, -1), leadsNumber.FindAllStringIndex(text, -1)...) {
 		clear(left[at[0]:at[1]])
 	}
-	for sentence := range strings.SplitSeq(sentenceEnd.Replace(sent), "\n") {
-		for key, from := letters(sentence), 0; key != ""; from += len(key) {
+	for _, sentence := range slices.Compact(slices.Sorted(strings.SplitSeq(sentenceEnd.Replace(sent), "\n"))) {
+		for key, from := keyOf(sentence), 0; strings.Trim(key, "0") != ""; from += len(key) {
 			at := strings.Index(text[from:], key)
 			if at < 0 {
 				break
@@ -119,7 +142,7 @@ func notSent(lines []string, sent string) (inside, below []string) {
 		} else if strings.Trim(rest, "\x00") != "" {
 			below = append(below, lines[i])
 		}
-		if rest != key {
+		if rest != key && !footer[i] { // it has "Thank you", as Settle's emails do
 			inside, below = append(inside, below...), nil
 		}
 	}

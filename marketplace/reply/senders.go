@@ -116,7 +116,7 @@ func (p *planner) unasked(m Message, s subject, hasReference bool) (Item, error)
 		it.Reason = "This email seems to be from " + cmp.Or(who.name, "a host") + ", and does not answer a request. " +
 			"Read it and reply from your mailbox."
 		it.nameAgreements(who)
-		if who.helps && read(m.readWriting("").own, "", who.name).isNews(s, saysNothing, m.unseen) {
+		if who.helps && m.hasNews(s, who.name) {
 			it.task.sender = who.person
 		}
 	case m.unsorted:
@@ -127,6 +127,16 @@ func (p *planner) unasked(m Message, s subject, hasReference bool) (Item, error)
 		it.Outcome, it.Reason = Ignored, "This email has no reference from Settle, and Settle does not know the sender."
 	}
 	return it, err
+}
+
+// hasNews ignores any quotation, because Settle cannot tell what was sent. An "OK" may answer a question in it.
+func (m *Message) hasNews(s subject, name string) bool {
+	own, _ := m.divide()
+	if asked := strings.Contains(m.Subject+m.Body, "?"); !asked && !m.unseen && (writing{own: own}).isOnlyThanks(leadIn(m.Body), name) {
+		return false
+	}
+	r := read(own, "", name)
+	return r.answer == saysNo || r.isNews(s, saysNothing, m.unseen)
 }
 
 // bounces lists a delivery report for each known person who it names, unless it is already listed under a request.

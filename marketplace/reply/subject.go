@@ -61,6 +61,11 @@ func readSubject(line string) (s subject) {
 // is reports whether the email was started from the link with this action.
 func (s subject) is(action string) bool { return s.action == written.Fold(action) }
 
+// isAboutRent reports whether it is the subject of a month's rent email, which asks for no answer.
+func (s subject) isAboutRent() bool {
+	return s.tag.Reference == "" && strings.Contains(s.words, "your rent for ")
+}
+
 var quotedReference = regexp.MustCompile(`(?i)Reference:\s*([0-9a-f]{10})\b`)
 
 // maxQuoted limits the requests that one email is listed under.

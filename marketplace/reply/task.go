@@ -20,7 +20,9 @@ const onHome = "This email is a task on Home until someone marks it as done."
 
 // task keeps an undecided email in front of the leads, as a reminder on its sender's record.
 type task struct {
-	sender      marketplace.ID // zero if the email needs no task
+	sender      marketplace.ID   // zero if the email needs no task
+	bookings    []marketplace.ID // all that the email refers to
+	advice      string
 	add, finish marketplace.Command
 	status      string
 }
@@ -28,7 +30,7 @@ type task struct {
 // isNews is false for thanks, and for the answer that is already recorded.
 func (r reading) isNews(s subject, recorded meaning, unseen bool) bool {
 	if r.proposed == saysNothing || s.tag.Check == "" && r.proposed == recorded { // it answers no question
-		return r.message || unseen || hasAny(strings.Join(r.doubtful, " "), []string{"cancelled", "cancelling"})
+		return r.message || unseen || hasAny(strings.Join(r.doubtful, " "), newsWords)
 	}
 	return r.proposed != recorded || r.rank > inOwnWords
 }
@@ -86,6 +88,9 @@ func (it *Item) reminder(v marketplace.View, email diary.Email) (_ diary.Add, er
 	} else {
 		email.Pairing = q.about
 	}
+	if len(it.task.bookings) > 1 {
+		email.Bookings = it.task.bookings
+	}
 	var contact marketplace.ContactDetails
 	if v.System().Persons[it.task.sender] != nil {
 		contact, err = marketplace.ContactOf(v, it.task.sender)
@@ -98,6 +103,7 @@ func (it *Item) reminder(v marketplace.View, email diary.Email) (_ diary.Add, er
 	if !it.sent.IsZero() {
 		text += " It was sent on " + marketplace.InstantOf(it.sent).String() + "."
 	}
+	text = strings.TrimSpace(text + " " + it.task.advice)
 	return email.Reminder(it.task.sender, cmp.Or(q.name, "a host"), q.guestOrg, text, marketplace.DateOf(v.Now())), err
 }
 

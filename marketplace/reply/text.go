@@ -131,6 +131,7 @@ type reading struct {
 	doubtful []string // the others
 	message  bool     // some of those do not look like part of a signature
 	notes    []note   // those lines
+	extra    bool     // a line above the signature has a word that is not understood, even if it may be a courtesy
 	unsure   bool     // the answer itself is in doubt
 	proposed meaning  // the answer, or a guess at it
 	rank     rank

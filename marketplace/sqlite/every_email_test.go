@@ -58,6 +58,9 @@ func TestEveryEmail(t *testing.T) {
 			t.Logf("The host of a delayed and extended stay gets %d emails and %d words", len(toHost), total)
 			b.plansThatFail()
 			b.hostWithSettle()
+			for _, e := range b.sent { // by now, most of their dates, sums and names have changed
+				b.checkThanks(e, "\nThank you\n\n-----Original Message-----\nFrom: Settle\n\n"+e.text)
+			}
 		})
 	}
 }
@@ -277,6 +280,27 @@ func (b *postbag) check(e posted) {
 	}
 	if slices.Contains([]string{"request", "new-dates", "longer"}, e.step) && strings.HasSuffix(e.subject, "]") {
 		b.checkReplies(e)
+	}
+	b.checkThanks(e, "Content-Type: text/html; charset=utf-8\n\n<p>Thank you</p><blockquote>"+e.page)
+}
+
+// checkThanks thanks the lead for an email that asked for no answer, and then types some news inside it.
+func (b *postbag) checkThanks(e posted, body string) {
+	if e.step == "pack" || strings.HasSuffix(e.subject, "]") || strings.Contains(e.text, "Accept") || !strings.Contains(e.text, "Reference:") {
+		return
+	}
+	if strings.Contains(e.text, "<b>") { // that is not the pattern of a name, so the lead has to read it
+		return
+	}
+	var inbox reply.Mail
+	for _, added := range []string{"", "Not on Sundays. "} {
+		quoted := strings.Replace(body, "Reference:", added+"Reference:", 1)
+		inbox.Add("reply.eml", strings.NewReader("From: "+e.to+"@example.org\nSubject: RE: "+e.subject+"\n"+quoted))
+	}
+	for _, item := range sure(reply.Preview(b.t.Context(), b.founder, inbox)).Items {
+		if item.AddsTask() != strings.Contains(item.Body, "Not on Sundays") {
+			b.t.Errorf("%s to %s: the task is wrong for %s", e.step, e.to, item.Text())
+		}
 	}
 }
 

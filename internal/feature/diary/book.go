@@ -28,6 +28,9 @@ const (
 	fieldStops   marketplace.Field = 233 // Exclusion.Stops, in the same way
 
 	fieldDigest, fieldBooking, fieldPairing marketplace.Field = 234, 235, 236 // see Email
+
+	fieldBookings marketplace.Field = 270 // see Email
+	fieldLeft     marketplace.Field = 271 // see HasLeft
 )
 
 type fields = map[marketplace.Field]string

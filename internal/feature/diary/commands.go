@@ -39,6 +39,7 @@ type Add struct {
 	quotes   string // see Quote
 	email    Email
 	guestOrg string
+	left     marketplace.ID // see HasLeft
 }
 
 // Decide implements [marketplace.Command].
@@ -78,6 +79,12 @@ func (c Add) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 		if e := c.email; e.Digest != "" {
 			content[fieldDigest], content[fieldBooking], content[fieldPairing] = e.Digest, e.Booking.String(), e.Pairing.String()
 			content[fieldUndated] = e.Undated
+		}
+		if len(c.email.Bookings) > 0 {
+			content[fieldBookings] = joinIDs(c.email.Bookings)
+		}
+		if !c.left.IsZero() {
+			content[fieldLeft] = c.left.String()
 		}
 		if !c.Due.IsZero() {
 			content[fieldDue] = c.Due.String()

@@ -1,12 +1,22 @@
 package diary
 
-import "settle.example/settle/marketplace"
+import (
+	"slices"
+
+	"settle.example/settle/marketplace"
+)
 
 // Email marks a reminder to deal with an email from a host or volunteer. All the trust's leads are reminded at once.
 type Email struct {
-	Digest           string         // the same in every import; empty for any other note
-	Undated          string         // the Digest of a copy that has no date
-	Booking, Pairing marketplace.ID // what it is about, if that is known
+	Digest           string           // the same in every import; empty for any other note
+	Undated          string           // the Digest of a copy that has no date
+	Booking, Pairing marketplace.ID   // what it is about, if that is known
+	Bookings         []marketplace.ID // all of them, if it is about several
+}
+
+// IsAbout reports whether the email refers to a booking.
+func (e Email) IsAbout(booking marketplace.ID) bool {
+	return e.Booking == booking || slices.Contains(e.Bookings, booking)
 }
 
 // Reminder returns the command that adds it. sender is as in [Quote]. It goes to the guest's trust if the user acts for it.
@@ -15,5 +25,5 @@ func (e Email) Reminder(sender marketplace.ID, name, guestOrg, text string, toda
 }
 
 func (l *Line) email() Email {
-	return Email{l.Fields[fieldDigest], l.Fields[fieldUndated], l.id(fieldBooking), l.id(fieldPairing)}
+	return Email{l.Fields[fieldDigest], l.Fields[fieldUndated], l.id(fieldBooking), l.id(fieldPairing), l.ids(fieldBookings)}
 }

@@ -19,6 +19,7 @@ type Note struct {
 	KeptUntil  marketplace.Date
 	MayErase   bool
 	Email      Email
+	Left       marketplace.ID // the booking, if it says that the guest has left
 
 	Due       marketplace.Date // zero unless it is a reminder
 	Owner     marketplace.ID
@@ -46,6 +47,7 @@ func (d *desk) note(t *thread) Note {
 		Text: t.Fields[fieldText], KeptUntil: t.Until, MayErase: d.mayErase(t.Line), Due: t.due, Done: t.done,
 	}
 	n.isQuote, n.Email = t.Fields[fieldQuotes] != "", t.email()
+	n.Left, n.Done = t.id(fieldLeft), n.Done || d.isRecorded(t)
 	if s.isRoom {
 		n.AboutName = t.Fields[fieldQuotes]
 	}
@@ -79,6 +81,8 @@ func (n *Note) Title() string {
 		return "General reminder"
 	case n.Email.Digest != "":
 		return "Follow up an email about " + n.AboutName
+	case !n.Left.IsZero():
+		return "Record when " + n.AboutName + " left"
 	case n.Due.IsZero():
 		return "Note about " + n.AboutName
 	}

@@ -89,7 +89,7 @@ func Latest(v marketplace.View, people []marketplace.ID) (map[marketplace.ID]str
 		}
 		for _, id := range people {
 			all := book.about(d.subject(id).records)
-			if i := slices.IndexFunc(all, func(t *thread) bool { return !t.done && d.shows(t) }); i >= 0 {
+			if i := slices.IndexFunc(all, func(t *thread) bool { return !t.done && d.shows(t) && !d.isRecorded(t) }); i >= 0 {
 				latest[id] = excerpt(all[i].Fields[fieldText])
 			}
 		}
@@ -101,7 +101,7 @@ func Latest(v marketplace.View, people []marketplace.ID) (map[marketplace.ID]str
 func Reminders(v marketplace.View, limit int) ([]Note, error) {
 	return withDesk(v, func(d *desk) (all []Note) {
 		for _, t := range d.book().reminders {
-			if len(all) < limit && d.shows(t) {
+			if len(all) < limit && d.shows(t) && !d.isRecorded(t) {
 				all = d.appendOnce(all, t)
 			}
 		}
@@ -120,7 +120,7 @@ func Due(v marketplace.View) ([]Note, error) {
 				break
 			}
 			mine := t.owner == d.me.Person || t.Fields[fieldDigest] != "" && d.sys.IsLeadAt(d.me, t.Org, d.today)
-			if d.shows(t) && (mine || d.today >= t.due+daysForOwner || !d.reachesOwner(t)) {
+			if d.shows(t) && !d.isRecorded(t) && (mine || d.today >= t.due+daysForOwner || !d.reachesOwner(t)) {
 				all = d.appendOnce(all, t)
 			}
 		}

@@ -1,0 +1,62 @@
+package reply
+
+import (
+	_ "embed"
+	"strings"
+
+	"settle.example/settle/internal/lazy/regexp"
+)
+
+// Settle keeps no copy of an email, and a stay's dates, sums and names may have changed since it was sent. So unless the
+// email asked for an answer, its lines are recognised by their pattern. An answer is only ever saved on an exact match.
+
+// ownLines has an example of each line that a booking or match may no longer give. Add to it, and never reword it.
+//
+//go:embed patterns.txt
+var ownLines string
+
+const (
+	nameWord = `\p{Lu}[\pL\d'’-]*`
+	someName = nameWord + `(?:,? (?:and |of |de |da |van |bin |al )?` + nameWord + `)*`
+)
+
+var (
+	figure = regexp.MustCompile(`\d{2,5}( \d{3,6}){1,2}|\d+([.,:]\d+)*|\b((Mon|Tues|Wednes|Thurs|Fri|Satur|Sun)day|` +
+		`January|February|March|April|May|June|July|August|September|October|November|December)\b`)
+	// namesInLine has a group for each place where Settle writes the name of a person, flight, place or room.
+	namesInLine = regexp.MustCompile(`(?:Guest|Guest[’']s name|Flight number|Terminal|Going to|` +
+		`You are meeting|You can phone|\d:\d\d at)[:\s*]+(` + someName + `(?: \([A-Z]{3}\))?)|` +
+		`Recruitment lead:\s*(` + someName + `)|(` + someName + `) is coming on|\d \((` + someName + `)\)|move into "([^"\n]*)"`)
+	signedBy = regexp.MustCompile(`Recruitment lead:\s*(` + someName + `)`)
+	// addedLink is what a mail program puts after a web address or phone number.
+	addedLink  = regexp.MustCompile(`<(https?|tel|mailto):[^\s<>]*>`)
+	stepNumber = regexp.MustCompile(`^\d\. `)
+	// A bracket tells Settle's "(was £420)" from a host's "was £420". A quotation of HTML has no colons.
+	rowMarks = strings.NewReplacer("(", " bracket ", "nights", "night", "days", "day")
+)
+
+// pattern is [letters] with a 0 for each number, weekday and month.
+func pattern(line string) string {
+	line = stepNumber.ReplaceAllString(addedLink.ReplaceAllString(line, ""), "")
+	return letters(rowMarks.Replace(figure.ReplaceAllString(line, "0")))
+}
+
+// withoutNames gives everyone in Settle's lines the same name, unless someone seems to have typed after it.
+func withoutNames(text string) string {
+	return namesInLine.ReplaceAllStringFunc(text, func(found string) string {
+		name := strings.Join(namesInLine.FindStringSubmatch(found)[1:], "")
+		if hasHedge(name) || hasAny(name, newsWords) {
+			return found
+		}
+		at := strings.LastIndex(found, name)
+		return found[:at] + "Name" + found[at+len(name):]
+	})
+}
+
+// leadIn returns whoever signed a quoted email, who may not be the booking's lead.
+func leadIn(body string) string {
+	if found := signedBy.FindStringSubmatch(body); found != nil {
+		return found[1]
+	}
+	return ""
+}

@@ -1,0 +1,78 @@
+package reply
+
+import (
+	"strings"
+	"testing"
+
+	"settle.example/settle/internal/test/expect"
+)
+
+const (
+	rentEmail = `We have asked finance to pay you £257.14.
+
+Hello Priya,
+
+Guest: Anjali Thomas
+For: 12 nights, 17 to 28 February
+Leaves: Wednesday 17 March
+Deposit: £150, to return when they leave
+
+Tell us if this is wrong, or if your guest has left, did not come or is
+staying longer. Otherwise you do not need to reply.
+
+Recruitment lead: Ann Marsh, 01632 960101<tel:01632960101>
+Reference: 6dd234d03d
+`
+	footer = `
+************************************************************************************** ******************************
+
+This message may contain confidential information. If you are not the intended recipient please:
+i) inform the sender that you have received the message in error before deleting it; and
+ii) do not disclose, copy or distribute information in this e-mail or take any action in relation to its content (to do so is strictly prohibited and may be unlawful).
+Thank you for your co-operation.
+
+NHSmail is the secure email, collaboration and directory service available for all NHS staff in England. NHSmail is approved for exchanging patient data and other sensitive information with NHSmail and other accredited email services.
+
+For more information and to find out how you can switch visit Joining NHSmail – NHSmail Support<https://support.nhs.net/article-categories/joining-nhsmail/>
+`
+)
+
+func isOnlyThanks(words, quoted string) bool {
+	m := Message{Body: words + "\n\n-----Original Message-----\nFrom: Ann\n\n" + quoted}
+	return m.readByPattern("Hello Priya,\nThank you.\nReference: 6dd234d03d\n").isOnlyThanks(leadIn(m.Body), "Priya Nair")
+}
+
+func TestOnlyThanksAndPlainAgreementNeedNoTask(t *testing.T) {
+	for want, replies := range map[bool][]string{
+		true: {
+			"Thanks", "OK", "ok thanks Ann", "All correct", "That’s right, thank you", "Yes, all correct.", "Great, thank you so much!", "👍",
+			"Hi Ann,\n\nThanks for letting me know. Looks fine.\n\nKind regards\nPriya", "No problem", "Noted with thanks\n\nSent from my iPhone",
+			"Thank you\n\nPriya Nair\nStaff nurse, Ward 5\nTel: 01632 960123", "Thanks\nPriya\n" + footer,
+		},
+		false: {
+			"No", "No thanks", "Not correct", "Please correct", "Correct please", "Incorrect, thanks", "OK?", "Thanks, left", "Departed, thanks",
+			"She left on the 12th", "All correct except the nights", "OK but she is staying longer", "Guest departed,\nPriya", "👎",
+			"Thanks\nPriya\nPS she never came", "Right, 10 nights", "", "Fine until the 12th",
+		},
+	} {
+		for _, words := range replies {
+			for _, below := range []string{"", footer, "\nAnn Marsh\nRecruitment lead\nTel: 01632 960101\n" + footer} {
+				expect.Equal(t, isOnlyThanks(words, rentEmail+below), want, words, below)
+			}
+		}
+	}
+}
+
+func TestWordsInsideOrBelowAQuotationAreNews(t *testing.T) {
+	for after, typed := range map[string]string{
+		"28 February":      " no, the 12th",
+		"17 March":         "\n12 February",
+		"12 nights":        " 10",
+		"Anjali Thomas":    " LEFT",
+		"£257.14.":         " was £300",
+		"6dd234d03d":       "\n\nShe has moved to a friend’s",
+		"need to reply.\n": "No\n",
+	} {
+		expect.Equal(t, isOnlyThanks("Thanks", strings.Replace(rentEmail, after, after+typed, 1)+footer), false, typed)
+	}
+}

@@ -91,6 +91,7 @@ var (
 	_ intake.Settings           = data{}
 	_ marketplace.Queries       = data{}
 	_ thanks.Source             = data{}
+	_ thanks.RentSource         = data{}
 	_ waiting.Source            = data{}
 	_ match.Source              = data{}
 	_ notice.ConversationSource = data{}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"settle.example/settle/app/internal/asplanned"
+	"settle.example/settle/app/internal/drafts"
 	"settle.example/settle/app/internal/wholefile"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
@@ -27,6 +28,8 @@ type owedCmd struct {
 	By    string       `enum:"host,stay" default:"host" help:"Whether to list hosts or stays in a CSV file. Other formats include both."`
 
 	AsPlanned bool `help:"With --out, include confirmed stays whose arrival nobody has recorded, and record those arrivals. A late guest counts from their landing. Any stays that are in doubt are named and left out."`
+
+	Drafts string `placeholder:"FOLDER" type:"path" help:"With or after --out, save an email to each host in this new folder. It gives their nights and rent, and asks them to tell you if these are wrong."`
 
 	Copy        bool             `help:"With --out, save a copy of the list that was exported. This does not change any list."`
 	Months      bool             `xor:"action" help:"Show whether each month has been sent, changed or paid."`
@@ -101,9 +104,14 @@ func (c *owedCmd) Run(e *env) error {
 }
 
 func (c *owedCmd) exportAndPrint(e *env, s *sqlite.Store, me marketplace.Me, m *payment.Month) (err error) {
+	if c.Drafts != "" { // a refusal after the export would leave the user unsure whether it was recorded
+		if err := cmp.Or(drafts.CheckFolder(c.Drafts), e.checkPrivate(c.Drafts)); err != nil {
+			return err
+		}
+	}
 	var absent []asplanned.Absent
 	if c.Out != "" {
-		if absent, err = asplanned.CheckOngoing(e.ctx, s, m.Ongoing()); err != nil {
+		if absent, err = asplanned.CheckOngoing(e.ctx, s, m); err != nil {
 			return err
 		}
 	}
@@ -124,6 +132,13 @@ func (c *owedCmd) exportAndPrint(e *env, s *sqlite.Store, me marketplace.Me, m *
 	if c.Out != "" && !m.List.Before.IsZero() && m.List.New > 0 {
 		e.say("Send this file to finance, because it has new rows. Next time, add --copy if you only want a copy.")
 	}
+	if c.Drafts != "" {
+		if found.Emails, err = c.saveDrafts(e, s, m); err != nil {
+			return err
+		}
+	} else if c.Out != "" && len(m.List.Rows) > 0 {
+		e.say("To ask each host to check their nights and rent, run this again with --drafts FOLDER instead of --out.")
+	}
 	if c.Out == "" && m.MayBePaidOutside() {
 		e.say("If every host has already been paid for this month, add --paid-outside instead of exporting it.")
 	}
@@ -140,6 +155,8 @@ func (c *owedCmd) checkFlags() error {
 		return errors.New("--copy needs --out FILE")
 	case c.AsPlanned && (c.Out == "" || c.Copy):
 		return errors.New("--as-planned needs --out FILE, and cannot be used with --copy")
+	case c.Drafts != "" && (c.Copy || c.Months || c.Unpaid || c.PaidOutside || !c.Paid.IsZero()):
+		return errors.New("--drafts cannot be used with --copy, --months, --paid, --paid-outside or --unpaid")
 	case c.AndEarlier && !c.PaidOutside && c.Paid.IsZero():
 		return errors.New("--and-earlier needs --paid or --paid-outside")
 	case len(c.Except) > 0 && c.Paid.IsZero():

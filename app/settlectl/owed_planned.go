@@ -32,16 +32,27 @@ type doubtfulRentOut struct {
 type exportChecks struct {
 	Planned  []plannedRentOut  `json:"as_planned,omitzero"`
 	Doubtful []doubtfulRentOut `json:"paid_in_doubt,omitzero"`
+	Emails   []rentEmailOut    `json:"rent_emails,omitzero"`
 }
 
 func warnOfAbsences(e *env, absent []asplanned.Absent) (out []doubtfulRentOut) {
 	for _, stay := range absent {
 		out = append(out, doubtfulRentOut{
-			stay.Booking.String(), stay.Guest, stay.Host, stay.Owed, stay.Doubt, waysOut([]marketplace.Way{stay.Way}),
+			stay.Booking.String(), stay.Guest, stay.Host, stay.Owed, stay.Doubt, waysOut(stay.Ways()),
 		})
-		e.warn("This list pays " + stay.Owed.String() + " for " + line(stay.Who()) + ". " + stay.Doubt +
-			" Check before you send it, and export it again if you correct the stay.")
-		e.say("    %s: %s", stay.Way.Label, commandLine(stay.Way.Do))
+		if stay.Owed > 0 {
+			e.warn("This list pays " + stay.Owed.String() + " for " + line(stay.Who()) + ". " + stay.Doubt +
+				" Check before you send it, and export it again if you correct the stay.")
+		} else {
+			e.warn("Rent has already been exported for " + line(stay.Who()) + ". " + stay.Doubt +
+				" If you correct the stay, the next export will adjust it.")
+		}
+		if stay.Word != nil {
+			e.say("    %s", line(stay.Word.Excerpt()))
+		}
+		for _, way := range stay.Ways() {
+			e.say("    %s: %s", way.Label, commandLine(way.Do))
+		}
 	}
 	return out
 }

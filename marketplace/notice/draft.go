@@ -71,7 +71,12 @@ func (n *Notice) Draft(now marketplace.Instant) Draft {
 	}
 	d.Subject, body = practice(n.practice, sections[0].main.subject(), body)
 	d.Body, d.HTML = body.Text(), body.HTML()
-	d.Outside = d.Private && d.To != "" && n.domains != nil && !n.domains.Allows(d.To)
+	return n.secured(d)
+}
+
+// secured marks a private draft for encryption, unless its address is at a work domain or the trust has listed none.
+func (a *Agreement) secured(d Draft) Draft {
+	d.Outside = d.Private && d.To != "" && a.domains != nil && !a.domains.Allows(d.To)
 	if d.Outside {
 		d.Subject = secureMark + d.Subject
 	}

@@ -71,6 +71,11 @@ func (a *asking) journeysWhere(ctx context.Context, w where) ([]taskrows.Journey
 	return a.briefJourneys(ctx, slices.DeleteFunc(people, func(p traveller) bool { return a.mask.hides(p.id) }), journeyScope{})
 }
 
+// StayNews implements [probable.Source].
+func (s *Store) StayNews(ctx context.Context) (*probable.News, error) {
+	return get(ctx, s.ask, func(a *asking) (*probable.News, error) { return a.stayNews(ctx) })
+}
+
 // stayNews reads what raises Home's tasks, whichever lead they are for.
 func (a *asking) stayNews(ctx context.Context) (*probable.News, error) {
 	var rows taskrows.Rows
@@ -84,9 +89,14 @@ func (a *asking) stayNews(ctx context.Context) (*probable.News, error) {
 	if err != nil {
 		return nil, err
 	}
+	upgraded, err := a.upgradedFor(ctx, settingHappenedFrom)
+	if err != nil {
+		return nil, err
+	}
 	reminders, err := diary.Reminders(trialView{ctx, a}, math.MaxInt)
 	return &probable.News{
-		Reader: a.me.Person, Now: a.now, Incidents: incidents, Reminders: reminders, Messages: rows.Messages, NotMovedIn: rows.NotMovedIn,
+		Reader: a.me.Person, Now: a.now, Upgraded: upgraded,
+		Incidents: incidents, Reminders: reminders, Messages: rows.Messages, NotMovedIn: rows.NotMovedIn,
 	}, err
 }
 

@@ -174,7 +174,7 @@ func (e *Event) describe(stay *probable.Stay, b *marketplace.BookingDetail, now 
 		return
 	}
 	if e.Kind == Departure {
-		e.Doubt = probable.BookingDoubt(b)
+		e.Doubt = cmp.Or(probable.BookingDoubt(b), stay.LeftDoubt())
 		e.Words = guests + " left “" + b.RoomTitle + "” on " + e.On.Long()
 		if b.RTRNeeded && b.Fold.OldestCheck().IsZero() {
 			e.Doubt = strings.TrimSpace(e.Doubt + " A right to rent check is missing. You cannot add one after you record the departure.")

@@ -49,6 +49,10 @@ func (g *guest) ArrivalDetail(context.Context, m.ID) (m.ArrivalDetail, error) {
 	return g.arrival, nil
 }
 
+func (g *guest) StayNews(context.Context) (*probable.News, error) {
+	return &probable.News{Now: g.now}, nil
+}
+
 func (g *guest) KnownStays(context.Context, []m.ID) (map[m.ID]*probable.Stay, error) {
 	stay := &probable.Stay{News: &probable.News{Now: g.now}, Dates: g.bed.Dates, Journeys: []*m.Journey{{Lands: g.arrival.At}}}
 	return map[m.ID]*probable.Stay{g.bed.Booking: stay}, nil

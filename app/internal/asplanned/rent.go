@@ -16,12 +16,6 @@ type Rent struct {
 	Doubt string // empty if it has probably begun. It is for the user, and must not go into the file
 }
 
-// Absent is a stay that the list pays for, although its guest may not have been there.
-type Absent struct {
-	rentpaid.Ongoing
-	probable.Absence
-}
-
 // UndecidedWarning reminds someone who is exporting rent of the stays that only Home asks about, such as cancelled ones.
 func UndecidedWarning(ctx context.Context, src Source) (string, error) {
 	const kind marketplace.TaskKind = "stay_records_differ"
@@ -62,24 +56,6 @@ func CheckRent(ctx context.Context, src Source, additions []rentpaid.Addition) (
 	all := make([]Rent, len(additions))
 	for i, a := range additions {
 		all[i] = Rent{a, events[i].Doubt}
-	}
-	return all, nil
-}
-
-// CheckOngoing returns those of the stays on a month's list whose guests may not have been there.
-func CheckOngoing(ctx context.Context, src Source, stays []rentpaid.Ongoing) (all []Absent, _ error) {
-	var bookings []marketplace.ID
-	for _, s := range stays {
-		bookings = append(bookings, s.Booking)
-	}
-	known, err := knownStays(ctx, src, bookings)
-	if err != nil {
-		return nil, err
-	}
-	for i, s := range stays {
-		if absence := known[i].Absence(s.Nights); absence.Doubt != "" {
-			all = append(all, Absent{s, absence})
-		}
 	}
 	return all, nil
 }

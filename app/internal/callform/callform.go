@@ -43,6 +43,11 @@ type form struct {
 
 	unsafe      bool // they have said so, and the user has yet to be told what to do
 	stillComing bool // they have not moved in, and the booking needs new dates
+	stopped     bool // this call has stopped placements with the host
+	movedIn     bool // it records their arrival
+	hasLeft     bool // they no longer live there
+
+	reword func(hasLeft bool) // puts the questions about the stay in the past; nil if they are not asked
 }
 
 // Open reads what is still open for a call, which is one of the guest's steps, and asks about it.
@@ -89,7 +94,7 @@ func (f *form) show() {
 func (f *form) heading() fyne.CanvasObject {
 	j := f.call.Journey
 	advice := "Speak to them in private. You can leave any question for later."
-	if len(f.call.Homes) > 0 {
+	if len(f.call.Homes) > 0 || f.call.StillThere {
 		advice = "Speak to them where their host cannot hear."
 	}
 	buttons := []fyne.CanvasObject{

@@ -42,6 +42,7 @@ func (f *form) about(call *catchup.Call) *form {
 		home.rows = append(home.rows, xwidget.Inset(look.Space4, 0, look.Space4, 0, parts.Line(xwidget.NewText(xwidget.Strong, advice), report)))
 	}
 	home.askMovingIn()
+	home.askStillThere()
 	home.askFeelings()
 	home.askRightToRent()
 	home.askLeaving()

@@ -172,6 +172,7 @@ func (f *form) askMovingIn() {
 			return marketplace.MarkNoShow{Booking: stay.Booking}
 		}
 		if on := day(); !on.IsZero() {
+			f.movedIn = true
 			return marketplace.MarkArrived{Booking: stay.Booking, On: on}
 		}
 		return nil
@@ -194,23 +195,31 @@ func (f *form) askPickup() {
 
 var yesOrNo = []option[marketplace.Wish]{{marketplace.WishYes, "Yes"}, {marketplace.WishNo, "No"}}
 
+func (f *form) where() string { return f.call.Where(catchup.BookingsOf(&f.guest)) }
+
+func (f *form) feelingsLabels(hasLeft bool) (feelSafe, how string) {
+	if hasLeft {
+		return "Did they feel safe staying " + f.where() + "?", "How did the stay go?"
+	}
+	return "Do they feel safe staying " + f.where() + "?", "How is the stay going?"
+}
+
 func (f *form) askFeelings() {
 	if !f.call.Feelings {
 		return
 	}
-	where := "in “" + f.booking().RoomTitle + "”"
-	if host := f.booking().HostName; host != "" {
-		where = "with " + host
-	}
-	feelSafe, how := "Do they feel safe staying "+where+"?", "How is the stay going?"
-	if stay := f.call.Stay; !stay.LeftOn.IsZero() || stay.Dates.To < f.call.Journey.Today {
-		feelSafe, how = "Did they feel safe staying "+where+"?", "How did the stay go?"
-	}
+	stay := f.call.Stay
+	feelSafe, how := f.feelingsLabels(!stay.LeftOn.IsZero() || stay.Dates.To < f.call.Journey.Today)
 	safe := ask(f, feelSafe, "", yesOrNo...)
 	safe.warn(marketplace.WishNo, "This opens a safety incident and stops placements with the host. "+
 		"Add any details to the incident, not to the note below.")
 	going := ask(f, how, "", labelled(safety.GoingWell, safety.GoingOK, safety.GoingBadly)...)
 	again := ask(f, "Would they do it again?", "", yesOrNo...)
+	f.reword = func(hasLeft bool) {
+		safe.Label, going.Label = f.feelingsLabels(hasLeft)
+		safe.Refresh()
+		going.Refresh()
+	}
 	command := func() marketplace.Command {
 		said := f.call.BlankAnswers()
 		said.Safe, said.Going, said.Again = safe.value(), going.value(), again.value()

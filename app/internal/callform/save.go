@@ -53,6 +53,9 @@ func (f *form) save(done func(marketplace.Receipt), failed func(error)) {
 			f.desk.Toast("Change the dates of this booking. The call will stay on your Home page.", nil)
 		}
 		f.explainIfUnsafe()
+		if !f.stopped {
+			f.home.offerDeparture()
+		}
 	}
 	refused := func(err error) {
 		failed(err)
@@ -97,6 +100,7 @@ func (f *form) saveEach(answers []*answer, finished func()) {
 		}
 		if said, ok := command.(safety.Answers); ok {
 			f.unsafe = said.Safe == marketplace.WishNo
+			f.stopped = f.unsafe
 		}
 		next()
 	}, func(err error) {

@@ -13,6 +13,7 @@ type File struct {
 	Title, Name string // the dialog's title, and the name that it suggests
 	What        string // starts a sentence: "The report"
 	Advice      string // what to do with the saved file; may be empty
+	Then        func() // runs once it is saved; may be nil
 }
 
 // Save asks where to save, calls write in the background, and then offers to open the file.
@@ -22,6 +23,11 @@ func (f File) Save(desk ui.Desk, write func(ctx context.Context, path string) er
 		name := filepath.Base(path)
 		saved := strings.TrimSpace(f.What + " has been saved as “" + name + "” in " + filepath.Dir(path) + ". " + f.Advice)
 		run := func(ctx context.Context, _ func(int, int)) error { return write(ctx, path) }
-		Long(desk, "Saving "+name, run, func() { ui.Saved(desk, saved, path) })
+		Long(desk, "Saving "+name, run, func() {
+			ui.Saved(desk, saved, path)
+			if f.Then != nil {
+				f.Then()
+			}
+		})
 	})
 }

@@ -32,14 +32,25 @@ const Advice = "In classic Outlook, open each .eml file and send it. For new Out
 // FileName changes with what the draft says, so that an old file cannot stand for newer news.
 func FileName(d notice.Draft) string {
 	words := strings.FieldsFunc(strings.ToLower(d.Who), func(r rune) bool { return !unicode.IsLetter(r) })
-	return fmt.Sprintf("%.40s-%.4x.eml", strings.Join(words, "-"), sha256.Sum256(fmt.Append(nil, d.To, d.Sent)))
+	says := fmt.Append(nil, d.To, d.Sent)
+	if len(d.Sent) == 0 { // it is not a notice
+		says = append(says, d.Body...)
+	}
+	return fmt.Sprintf("%.40s-%.4x.eml", strings.Join(words, "-"), sha256.Sum256(says))
 }
 
-// Save writes a file for each draft, and a page with all of them. It refuses a folder that has other files, which could
-// be out-of-date drafts.
-func Save(ctx context.Context, folder string, all []notice.Draft, agreements ...Agreement) error {
+// CheckFolder refuses a folder that has other files, which could be out-of-date drafts.
+func CheckFolder(folder string) error {
 	if files, _ := os.ReadDir(folder); len(files) > 0 {
 		return marketplace.Errorf(marketplace.Invalid, "The folder %s is not empty. Choose a new folder.", folder)
+	}
+	return nil
+}
+
+// Save writes a file for each draft, and a page with all of them.
+func Save(ctx context.Context, folder string, all []notice.Draft, agreements ...Agreement) error {
+	if err := CheckFolder(folder); err != nil {
+		return err
 	}
 	if err := os.MkdirAll(folder, 0o700); err != nil {
 		return marketplace.Errorf(marketplace.Unavailable, "%s", cannotsave.Folder(folder, err))

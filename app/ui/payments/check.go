@@ -32,7 +32,7 @@ func (s *screen) readQuestions(src asplanned.Source, then func(questions)) {
 		if q.undecided, err = asplanned.UndecidedWarning(ctx, src); err != nil {
 			return q, err
 		}
-		if q.absent, err = asplanned.CheckOngoing(ctx, src, q.month.Ongoing()); err != nil {
+		if q.absent, err = asplanned.CheckOngoing(ctx, src, q.month); err != nil {
 			return q, err
 		}
 		q.unrecorded, err = asplanned.CheckRent(ctx, src, q.month.Additions)
@@ -69,7 +69,7 @@ func (s *screen) askAboutStays(src asplanned.Source, q questions) {
 			bookings, _ := c.ticked()
 			then, record := c.month.AsPlanned(bookings)
 			s.recheck = nil
-			s.save(then, record, fileName(c.month), format.Value())
+			s.save(then, record, fileName(c.month), format.Value(), false)
 			return true
 		}})
 }
@@ -77,10 +77,13 @@ func (s *screen) askAboutStays(src asplanned.Source, q questions) {
 // show runs again after each change, because a stay can be corrected without closing the dialog.
 func (c *stayCheck) show(q questions) {
 	c.questions, c.list.Objects = q, nil
-	others := c.month.Balances().Total().ToPay
+	others, otherStays := c.month.Balances().Total().ToPay, staysToPay(c.month)
 	for _, stay := range c.absent {
 		c.addAbsent(stay)
 		others -= stay.Owed
+		if stay.Owed > 0 {
+			otherStays--
+		}
 	}
 	if len(c.unrecorded) > 0 {
 		c.addRow(xwidget.VBox(0, xwidget.NewText(xwidget.Strong, "Did these guests move in?"),
@@ -94,8 +97,8 @@ func (c *stayCheck) show(q questions) {
 			}
 		}
 	}
-	if n := staysToPay(c.month) - len(c.absent); n > 0 || others != 0 {
-		c.addSum(xwidget.Body, plural.Of(n, "other stay"), xwidget.NewLine(xwidget.Body, others.String()))
+	if otherStays > 0 || others != 0 {
+		c.addSum(xwidget.Body, plural.Of(otherStays, "other stay"), xwidget.NewLine(xwidget.Body, others.String()))
 	}
 	c.deducted, c.total = xwidget.NewLine(xwidget.Body, ""), xwidget.NewLine(xwidget.Strong, "")
 	c.deduction = c.addSum(xwidget.Body, "Less rent that these hosts have already had", c.deducted)
@@ -125,8 +128,14 @@ func doubtTag(doubt string) fyne.CanvasObject {
 func (c *stayCheck) addAbsent(stay asplanned.Absent) {
 	nights := xwidget.NewLine(xwidget.Muted, dayAndMonth(stay.Nights.From)+" to "+dayAndMonth(stay.Nights.To-1))
 	words := xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Strong, stay.Who()), xwidget.Flow(look.Space8, nights, doubtTag(stay.Doubt)))
-	button := ui.CompactButton(xwidget.Quiet, stay.Way.Label, func() { c.follow(stay.Way) })
-	c.addRow(xwidget.Row(look.Space16, xwidget.Grow(words), button, xwidget.NewLine(xwidget.Body, stay.Owed.String())))
+	if stay.Word != nil {
+		words.Add(xwidget.NewText(xwidget.Muted, stay.Word.Excerpt()))
+	}
+	buttons := xwidget.VBox(0)
+	for _, way := range stay.Ways() {
+		buttons.Add(ui.CompactButton(xwidget.Quiet, way.Label, func() { c.follow(way) }))
+	}
+	c.addRow(xwidget.Row(look.Space16, xwidget.Grow(words), buttons, xwidget.NewLine(xwidget.Body, stay.Owed.String())))
 }
 
 func (c *stayCheck) follow(way marketplace.Way) {

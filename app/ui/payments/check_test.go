@@ -73,6 +73,8 @@ func (u *unrecorded) KnownStays(_ context.Context, bookings []m.ID) (map[m.ID]*p
 	return all, nil
 }
 
+func (*unrecorded) StayNews(context.Context) (*probable.News, error) { return &probable.News{}, nil }
+
 func (*unrecorded) MayHaveUndecidedStays(context.Context) (bool, error) { return true, nil }
 
 func (*unrecorded) Agenda(context.Context, today.Query) (today.Agenda, error) {

@@ -66,7 +66,7 @@ func (s *screen) export(m *payment.Month, isCopy bool, undecided string) {
 	s.desk.Dialog(title+m.Name(), form,
 		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary},
 		ui.Verb{Text: "Choose where to save", Kind: xwidget.Primary, Do: func() bool {
-			s.save(m, m.List, name, format.Value())
+			s.save(m, m.List, name, format.Value(), isCopy)
 			return true
 		}})
 }
@@ -94,13 +94,16 @@ func (s *screen) exportWarnings(m *payment.Month, isCopy bool, undecided string)
 }
 
 // save only does record once the file is on the disk. That saves the list's rows, so that later changes become adjustments.
-func (s *screen) save(m *payment.Month, record marketplace.Command, name, choice string) {
+func (s *screen) save(m *payment.Month, record marketplace.Command, name, choice string, isCopy bool) {
 	format := choice
 	if choice == byStay {
 		format = "csv"
 	}
 	write := m.ClerksWriter(format, choice == byStay, s.desk.Me().System, s.desk.Now())
 	file := deskwork.File{Title: "Save the list of rent owed", Name: name + "." + format, What: "The list"}
+	if !isCopy && len(m.List.Rows) > 0 {
+		file.Then = func() { s.offerEmails(m, true) }
+	}
 	file.Save(s.desk, func(ctx context.Context, path string) error {
 		logged := func(w io.Writer) error {
 			if err := write(w); err != nil {

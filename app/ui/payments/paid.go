@@ -29,6 +29,9 @@ func (s *screen) monthActions() (actions []fyne.CanvasObject) {
 		hosts = recorded.Balances()
 		offer(false, "Save a copy", func() { s.export(recorded, true, "") })
 	}
+	if statements, _ := m.Statements(); len(statements) > 0 { // a month that has not been exported has none
+		offer(false, "Rent emails", func() { s.offerEmails(m, false) })
+	}
 	actions = append(actions, goodnews.OfRent(s.desk, s.data, hosts)...)
 	sum := hosts.Total()
 	allSent := len(hosts) > 0 && progress.State != rentpaid.Changed

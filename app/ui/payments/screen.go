@@ -53,6 +53,7 @@ type screen struct {
 	got    pageData
 
 	checking ui.Latest // the stays that an export asks about
+	drafting ui.Latest // the hosts' rent emails
 	recheck  func()    // brings that dialog up to date; nil if it has not been opened
 
 	rows   []row
@@ -182,6 +183,8 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Paying hosts", Body: "Settle does not make payments or store bank details. Export each month for your " +
 			"finance team. When they have paid, select “Mark as paid”, so that hosts can see the date. To keep a list for your " +
 			"own records, select “Save a copy”. If a bank returns one host’s payment, select “Mark as not paid”."},
+		{Heading: "Rent emails", Body: "After an export, you can save an email to each host with their nights and rent. " +
+			"Send these from your own mailbox, and import any replies. An open email about a stay is shown at every export."},
 		{Heading: "Adjustments", Body: "If a month’s figures change after you export them, your trust’s leads get a task on " +
 			"the Home page. " +
 			"The next export shows the difference in separate rows, so send every export to your finance team. " +

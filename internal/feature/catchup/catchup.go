@@ -64,6 +64,8 @@ type Call struct {
 	MovingIn      bool
 	RightToRent   bool
 	Leaving       bool
+	StillThere    bool                       // ask whether they still live there
+	TellLead      bool                       // the caller should ask that, but cannot record the answer
 	Pickup, Buddy marketplace.JourneyPairing // zero if not asked about
 	Steps         []string
 	NextHome      bool
@@ -83,6 +85,7 @@ func Of(j *marketplace.Journey, step string, caller marketplace.ID) *Call {
 		c.findHomes(caller)
 	} else {
 		c.OwnGuest = j.IsHost(caller)
+		c.TellLead = !c.OwnGuest && slices.ContainsFunc(j.Stays(), c.mayHaveLeft)
 	}
 	return c
 }

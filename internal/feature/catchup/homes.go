@@ -3,6 +3,7 @@ package catchup
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"settle.example/settle/marketplace"
 )
@@ -18,6 +19,7 @@ func (c *Call) findHomes(caller marketplace.ID) {
 		c.askAbout(open[own])
 	case len(open) == 1 && c.hasBegun(open[0]) && !isOutside:
 		c.askAbout(open[0])
+		c.StillThere = c.mayHaveLeft(open[0])
 	case len(open) > 0:
 		elsewhere := *c
 		for _, stay := range open {
@@ -56,6 +58,11 @@ func (c *Call) hasBegun(b marketplace.JourneyBed) bool {
 	return !b.ArrivedOn.IsZero() || b.Dates.From <= c.Journey.Today && b.Dates.To > marketplace.NightOf(c.Journey.Lands)
 }
 
+// mayHaveLeft reports whether a later call should ask if a stay is still under way.
+func (c *Call) mayHaveLeft(b marketplace.JourneyBed) bool {
+	return c.Step != First && isOpen(b) && c.hasBegun(b) && b.Dates.To > c.Journey.Today
+}
+
 func (c *Call) askAbout(stay marketplace.JourneyBed) {
 	c.Stay, c.Planned = stay, marketplace.FirstNightFor(stay.Dates, c.Journey)
 	c.FirstNight = cmp.Or(c.Stay.ArrivedOn, c.Planned.On)
@@ -86,6 +93,15 @@ func BookingsOf(guest *marketplace.ArrivalDetail) Bookings {
 	}
 }
 
+// Where returns words such as "with Priya Nair" for the stay that the call asks about.
+func (c *Call) Where(booking Bookings) string {
+	row := booking(c.Stay.Booking)
+	if row.HostName == "" {
+		return "in “" + row.RoomTitle + "”"
+	}
+	return "with " + row.HostName
+}
+
 // HomeNames names each of [Call.Homes]. It adds the dates to names that are alike.
 func (c *Call) HomeNames(booking Bookings) (names []string) {
 	count := map[string]int{}
@@ -106,8 +122,15 @@ func (c *Call) HomeNames(booking Bookings) (names []string) {
 	return names
 }
 
-// Advice takes the place of the question about feeling safe with a host, where the caller cannot record that.
+// Advice takes the place of the questions about feeling safe with a host and still living there, if the caller cannot record them.
 func (c *Call) Advice() string {
+	if c.TellLead {
+		return strings.TrimSpace(c.safetyAdvice() + " If they have moved, tell their lead.")
+	}
+	return c.safetyAdvice()
+}
+
+func (c *Call) safetyAdvice() string {
 	switch {
 	case c.OwnGuest:
 		return "You are their host, so someone else should phone them and ask whether they feel safe."

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
 )
@@ -23,6 +24,13 @@ func (c *Call) Complete(v marketplace.View) error {
 		return err
 	}
 	c.OwnGuest = room.HostPerson() == v.Actor().Person
+	if c.StillThere {
+		notes, err := diary.FormFor(v, c.Journey.Arrival)
+		if err != nil {
+			return err
+		}
+		c.StillThere, c.TellLead = !c.OwnGuest && len(notes.Readers) > 0, !c.OwnGuest && len(notes.Readers) == 0
+	}
 	c.Unchecked = nil
 	booking, ok := room.BookingByID(c.Stay.Booking)
 	if ok && c.MovingIn && c.Stay.Shared { // a sharer may have landed first
@@ -82,6 +90,9 @@ func Label(step string) string {
 // Ways returns a way to record the call for each place where the guest may be, and what to ask about.
 func (c *Call) Ways(booking Bookings) (ways []marketplace.Way, topics []string) {
 	way, topics := c.way()
+	if c.StillThere { // no command follows from a yes
+		topics = slices.Insert(topics, 0, "whether they are still living "+c.Where(booking))
+	}
 	if len(c.Homes) == 0 {
 		return []marketplace.Way{way}, topics
 	}

@@ -15,7 +15,7 @@ type Absence struct {
 }
 
 // Absence looks for such a sign in some nights. The rent is paid whatever it finds, so news that could be about anything,
-// such as an incident or an unread email, is not worth a question.
+// such as an incident or an unread message, is not worth a question. An export also asks [News.WordAbout].
 func (s *Stay) Absence(nights marketplace.Range) Absence {
 	isElsewhere := func(j *marketplace.Journey) bool {
 		doubt, from := s.elsewhere(j, nights)

@@ -18,13 +18,15 @@ import (
 type Source interface {
 	// KnownStays leaves out any booking that the user may not see.
 	KnownStays(ctx context.Context, bookings []marketplace.ID) (map[marketplace.ID]*Stay, error)
+	StayNews(ctx context.Context) (*News, error)
 }
 
 // News is what one person can see that may bear on any stay. Nothing that is kept from them may be added, because even a
 // doubt without a reason would tell a host that their guest has reported something.
 type News struct {
-	Reader marketplace.ID
-	Now    marketplace.Instant
+	Reader   marketplace.ID
+	Now      marketplace.Instant
+	Upgraded marketplace.Instant // when this computer stopped using a version whose exports ignored emails
 
 	Incidents  []safety.Incident
 	Reminders  []diary.Note                                // the open ones
@@ -181,15 +183,14 @@ func silence(j *marketplace.Journey) string {
 }
 
 func (s *Stay) newsDoubt() string {
-	isEmail := func(n diary.Note) bool { return n.Email.Booking == s.Booking }
 	isDue := func(n diary.Note) bool { return n.Due <= s.Now.Date() && s.isUnphoned(n.About) }
 	isForLead := func(m marketplace.UnreadMessage) bool { return m.Booking == s.Booking && m.To == marketplace.SideGuest }
 	hasWritten := func(j *marketplace.Journey) bool { return slices.ContainsFunc(j.Messages, mayChangeStay) }
 	switch {
 	case slices.ContainsFunc(s.Incidents, s.involvedIn):
 		return "An open incident may affect this stay."
-	case slices.ContainsFunc(s.Reminders, isEmail):
-		return "An email about this booking needs following up."
+	case s.WordAbout(s.Booking) != nil:
+		return DoubtOf(s.WordAbout(s.Booking))
 	case slices.ContainsFunc(s.Messages, isForLead):
 		return "A message about this booking has not been read."
 	case slices.ContainsFunc(s.Journeys, hasWritten):

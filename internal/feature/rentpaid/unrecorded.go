@@ -30,7 +30,7 @@ type Addition struct {
 	Earlier    marketplace.Pence // the part of Owed that adjusts earlier months
 }
 
-// Ongoing is a stay on a month's list that has no departure.
+// Ongoing is a stay that an export may have to ask about.
 type Ongoing struct {
 	Lodging
 	Nights marketplace.Range // that the list pays for

@@ -19,6 +19,8 @@ type Source interface {
 	rentpaid.Source
 	notice.Source
 	BookingDetail(ctx context.Context, id marketplace.ID) (marketplace.BookingDetail, error)
+	// Requests returns the notices of each booking, followed by its [notice.Agreement.Request].
+	Requests(context.Context, []marketplace.ID) (map[marketplace.ID][]notice.Notice, error)
 }
 
 // Hosted reports whether a guest has stayed in someone's room and left.
@@ -43,7 +45,7 @@ func Host(ctx context.Context, src Source, booking marketplace.ID) (e Email, err
 	if err != nil {
 		return Email{}, err
 	}
-	if len(notices) > 0 && notices[0].LeftEarly && notices[0].Departure.IsSinceUpgrade() {
+	if len(notices) > 0 && isUntold(notices[0].Agreement) {
 		e.Warnings = append(e.Warnings, untoldDeparture)
 	}
 	return e, nil

@@ -41,7 +41,10 @@ func Paid(ctx context.Context, src Source, person marketplace.ID, by marketplace
 		return Email{}, err
 	}
 	owed := toRecoverWords(rent.Told())
-	hasUntold := len(rent.Told()) < len(rent)
+	hasUntold, err := hasUntoldDeparture(ctx, src, person, rent)
+	if err != nil {
+		return Email{}, err
+	}
 	rent = slices.DeleteFunc(rent, func(a rentpaid.Amount) bool { return a.On > by })
 	e, err := news(ctx, src, person, "Your rent has been paid", func(safety.Approval) (string, error) {
 		paid, err := paidWords(rent)
@@ -57,6 +60,23 @@ func Paid(ctx context.Context, src Source, person marketplace.ID, by marketplace
 		e.Warnings = append(e.Warnings, untoldDeparture)
 	}
 	return e, nil
+}
+
+// hasUntoldDeparture covers a departure before an export, which lowers the rent without an adjustment.
+func hasUntoldDeparture(ctx context.Context, src Source, host marketplace.ID, rent rentpaid.Amounts) (bool, error) {
+	var bookings []marketplace.ID
+	for _, amount := range rent {
+		if !slices.Contains(bookings, amount.Booking) {
+			bookings = append(bookings, amount.Booking)
+		}
+	}
+	agreements, err := agreementsOf(ctx, src, bookings)
+	for id, a := range agreements {
+		if isUntold(a) && (a.Person == host || slices.Contains(bookings, id)) {
+			return true, err
+		}
+	}
+	return false, err
 }
 
 const untoldDeparture = "A guest left early, and no lead has recorded telling this host. Check that it is safe, and tell them before you send this email."

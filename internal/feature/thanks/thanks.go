@@ -1,4 +1,4 @@
-// Package thanks drafts the email that a lead sends after an offer, an approval, a payment, a stay or a match. It is
+// Package thanks drafts the email that a lead sends after an offer, an approval, an export, a payment, a stay or a match. It is
 // never sent automatically, raises no task and stores nothing, so its absence tells a stopped host nothing.
 package thanks
 

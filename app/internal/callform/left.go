@@ -1,0 +1,39 @@
+package callform
+
+import (
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/diary"
+	"settle.example/settle/marketplace"
+)
+
+// askStillThere only saves a reminder, because the host hears of a departure and the lead may not know its date.
+func (f *form) askStillThere() {
+	if !f.call.StillThere {
+		return
+	}
+	j, stay := f.call.Journey, f.call.Stay
+	q := ask(f, "Are they still living "+f.where()+"?", "", yesOrNo...)
+	q.group.OnChanged = func(xwidget.Option) {
+		if f.reword != nil {
+			f.reword(q.value() == marketplace.WishNo)
+		}
+	}
+	q.reveal(marketplace.WishNo, xwidget.NewText(xwidget.Muted, "Saving adds a reminder to record when they left."))
+	f.record(func() marketplace.Command {
+		if f.hasLeft = q.value() == marketplace.WishNo && !f.stillComing; !f.hasLeft {
+			return nil
+		}
+		return diary.HasLeft(j.Arrival, stay.Booking, f.where(), j.Today)
+	}, q.Field)
+}
+
+// offerDeparture leaves a shared room to its booking's page. A host who is stopped must not hear of a departure too soon.
+func (f *form) offerDeparture() {
+	stay := f.call.Stay
+	hasArrived := !stay.ArrivedOn.IsZero() || f.movedIn
+	if f.hasLeft && hasArrived && !stay.Shared && !stay.Stopped {
+		left := marketplace.MarkLeft{Booking: stay.Booking, On: f.call.Journey.Today}
+		ui.WayButton(f.desk, marketplace.Way{Label: "They have left", Do: left, Open: true}).OnTapped()
+	}
+}

@@ -1,0 +1,94 @@
+package callform_test
+
+import (
+	"fmt"
+	"testing"
+
+	"settle.example/settle/app/internal/asplanned"
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/internal/feature/catchup"
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/today"
+)
+
+const reminder = "Record when Ada Alder left"
+
+// longStay is 4 weeks into 8, which the trust pays for.
+func longStay(t *testing.T) *stay {
+	s := newStay(t, 1)
+	s.Do(s.lead, payment.Set{Booking: s.booking, Terms: m.PaymentTerms{Payer: m.PayerTrust}})
+	s.Do(s.lead, m.MarkArrived{Booking: s.booking, On: s.nights.From})
+	s.Do(s.lead, m.TickStep{Arrival: s.ada, Step: catchup.First, State: m.StepDone})
+	s.nights.To += 28
+	s.Do(s.lead, m.ProposeChange{Booking: s.booking, Side: m.SideGuest, Dates: s.nights})
+	s.Do(s.host, m.AnswerChange{Booking: s.booking, Agree: true})
+	s.Now = s.Now.AddDate(0, 0, 28)
+	return s
+}
+
+func (s *stay) doubtsAtExport() (doubts []string) {
+	month, err := payment.ReadMonth(s.T.Context(), s.lead, "RA2", m.DateOf(s.Now), m.DateOf(s.Now))
+	expect.NoError(s.T, err)
+	all, err := asplanned.CheckOngoing(s.T.Context(), s.lead, month)
+	expect.NoError(s.T, err)
+	for _, stay := range all {
+		doubts = append(doubts, stay.Doubt)
+	}
+	return doubts
+}
+
+func TestAGuestWhoHasLeftIsInDoubtUntilTheirDepartureIsRecorded(t *testing.T) {
+	s := longStay(t)
+	uitest.Lacks(t, s.open(s.lead, catchup.First), "still living")
+	uitest.Lacks(t, s.open(s.host, catchup.FourWeeks), "still living", "have moved")
+	form := s.open(s.lead, catchup.FourWeeks)
+	uitest.Wants(t, form, "Are they still living with Beth Carver?", "Do they feel safe")
+	s.answer("still living", "No")
+	uitest.Wants(t, form, "Did they feel safe staying with Beth Carver?")
+	expect.Equal(t, s.save(), true)
+	expect.Equal(t, s.desk.Dialogs[1].Title, "Record that the guest has left")
+	expect.Contains(t, s.home(), reminder)
+	expect.Equal(t, s.doubtsAtExport(), []string{"The guest has said that they no longer live there."})
+	hostsHome, err := s.host.Agenda(t.Context(), today.Query{Every: true, Limit: 50})
+	expect.NoError(t, err)
+	expect.Lacks(t, fmt.Sprint(hostsHome.Tasks), "no longer live")
+
+	s.Now = s.Now.AddDate(0, 0, 2)
+	s.Do(s.lead, m.MarkLeft{Booking: s.booking})
+	expect.Len(t, s.doubtsAtExport(), 1, "that date is after the call")
+	s.Do(s.lead, m.UndoDeparture{Booking: s.booking})
+	s.Do(s.lead, m.MarkLeft{Booking: s.booking, On: s.nights.From + 10})
+	expect.Lacks(t, s.home(), reminder)
+	expect.Len(t, s.doubtsAtExport(), 0)
+}
+
+func TestOnlyANoSavesAReminder(t *testing.T) {
+	for _, answers := range [][]string{nil, {"still living", "Yes"}} {
+		s := longStay(t)
+		s.open(s.lead, catchup.FourWeeks)
+		s.answer(answers...)
+		expect.Equal(t, s.save(), true)
+		expect.Len(t, s.desk.Dialogs, 1)
+		expect.Lacks(t, s.home(), reminder)
+	}
+}
+
+func TestACallThatStopsTheHostOffersNoDeparture(t *testing.T) {
+	s := longStay(t)
+	s.open(s.lead, catchup.FourWeeks)
+	s.answer("still living", "No", "feel safe", "No")
+	expect.Equal(t, s.save(), true)
+	expect.Len(t, s.desk.Dialogs, 2)
+	expect.Equal(t, s.desk.Dialogs[1].Title, "A safety incident has been opened")
+	expect.Contains(t, s.home(), reminder)
+}
+
+func TestAPastoralContactIsAskedToTellTheLead(t *testing.T) {
+	s := longStay(t)
+	s.Do(s.lead, m.NameTeam{Arrival: s.ada, Role: m.TeamPastoral, Person: s.volunteer.Person})
+	form := s.open(s.volunteer, catchup.FourWeeks)
+	uitest.Wants(t, form, "If they have moved, tell their lead.")
+	uitest.Lacks(t, form, "still living")
+}

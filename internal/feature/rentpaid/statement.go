@@ -1,0 +1,35 @@
+package rentpaid
+
+import "settle.example/settle/marketplace"
+
+// Statement is one host's part of an exported list.
+type Statement struct {
+	Balance
+	Month    marketplace.Date
+	WhenPaid string // in the trust's words; may be empty
+	Stays    []StatedStay
+
+	LacksStay bool // the list leaves out one of their stays
+	NewHost   bool // one of their rooms has had another host since
+}
+
+// StatedStay is what a [Statement] has for one booking.
+type StatedStay struct {
+	Booking     marketplace.ID
+	Guest       string
+	Nights      StatedNights // in the list's own month
+	Adjustments []StatedNights
+
+	// These are as the host last heard them. Package thanks adds them.
+	Leaves  marketplace.Date // zero if the guest stays on under another booking
+	HasLeft bool
+	Deposit marketplace.Pence
+}
+
+// StatedNights is some nights in one month. An adjustment's count and sum may be negative.
+type StatedNights struct {
+	Month marketplace.Date
+	Count int
+	Span  marketplace.Range
+	Owed  marketplace.Pence
+}

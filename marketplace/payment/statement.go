@@ -1,0 +1,125 @@
+package payment
+
+import (
+	"cmp"
+	"slices"
+
+	"settle.example/settle/internal/feature/rentpaid"
+	"settle.example/settle/marketplace"
+)
+
+// Listed returns what this list pays for a booking, and the nights that any of the trust's lists has had. It has no names.
+func (m *Month) Listed(booking marketplace.ID) (stay rentpaid.Ongoing, isListed bool) {
+	rows := slices.Clone(m.List.Rows)
+	if m.books != nil {
+		for _, list := range m.books.unreplaced() {
+			if list.counts && list.Month != m.Days.From {
+				rows = append(rows, list.Rows...)
+			}
+		}
+	}
+	rows = slices.DeleteFunc(rows, func(r marketplace.RentRow) bool { return r.Booking != booking })
+	stay.Booking, stay.Nights = booking, spanOf(rows)
+	for _, s := range m.Stays() {
+		if s.Booking == booking {
+			stay.Owed += s.ToPay
+		}
+	}
+	return stay, stay.Nights.Nights() > 0
+}
+
+// spanOf returns the first and last of the nights that some rows pay for, and do not take back.
+func spanOf(rows []marketplace.RentRow) (span marketplace.Range) {
+	times := map[marketplace.Date]int{}
+	for _, r := range rows {
+		for i := range max(r.Nights, -r.Nights) {
+			times[r.From+marketplace.Date(i)] += cmp.Compare(r.Nights, 0)
+		}
+	}
+	for night, count := range times {
+		if count > 0 {
+			span = marketplace.Range{From: min(cmp.Or(span.From, night), night), To: max(span.To, night+1)}
+		}
+	}
+	return span
+}
+
+// Statements returns each host's part of the list that finance has. It leaves out organisations, and the reader's own rooms.
+func (m *Month) Statements() (all []rentpaid.Statement, _ error) {
+	if err := m.List.Refusal(); err != nil {
+		return nil, err
+	}
+	if !slices.ContainsFunc(m.List.sent, func(list *exported) bool { return !list.outside }) {
+		return nil, marketplace.Errorf(marketplace.Refused, "%s has not been exported, so there are no rent emails. Export it first.", m.Name())
+	}
+	recorded, err := m.Copy()
+	if err != nil {
+		return nil, err
+	}
+	balances, rows, leftOut := recorded.Balances(), recorded.tableRows(), m.hostsLeftOut(recorded.List.Rows)
+	for _, a := range m.Additions {
+		if host := m.hostNow(a.Booking); balances.Of(host.key).Name == "" {
+			balances = append(balances, rentpaid.Balance{Payee: host.key, Name: host.Name})
+		}
+	}
+	me := m.audit.merges.Kept(m.audit.preparer.key.ID)
+	for _, b := range balances {
+		own := slices.DeleteFunc(slices.Clone(rows), func(r tableRow) bool { return r.host.key != b.Payee })
+		isMine := slices.ContainsFunc(own, func(r tableRow) bool { return m.hostNow(r.Booking).key.ID == me })
+		if b.ID.IsZero() || b.ID == me || isMine {
+			continue
+		}
+		all = append(all, rentpaid.Statement{
+			Balance: b, Month: m.Days.From, WhenPaid: m.books.Facts.WhenPaid, Stays: m.statedStays(own), LacksStay: leftOut[b.Payee],
+			NewHost: slices.ContainsFunc(own, func(r tableRow) bool { return m.hostNow(r.Booking).key != b.Payee }),
+		})
+	}
+	return all, nil
+}
+
+func (m *Month) hostNow(booking marketplace.ID) Host {
+	return m.payee(sentRow{RentRow: marketplace.RentRow{Booking: booking}})
+}
+
+// hostsLeftOut returns those who have a stay that some recorded rows lack.
+func (m *Month) hostsLeftOut(recorded []marketplace.RentRow) map[rentpaid.Payee]bool {
+	hosts := map[rentpaid.Payee]bool{}
+	for _, a := range m.Additions {
+		hosts[m.hostNow(a.Booking).key] = true
+	}
+	for _, line := range m.Unrecorded {
+		hosts[m.hostNow(line.Booking).key] = true
+	}
+	for _, r := range m.List.Rows[len(recorded):] {
+		if r.Nights > 0 && !slices.ContainsFunc(recorded, func(sent marketplace.RentRow) bool { return sent.Booking == r.Booking }) {
+			hosts[m.hostNow(r.Booking).key] = true
+		}
+	}
+	return hosts
+}
+
+// statedStays joins one host's rows by booking, and then by month.
+func (m *Month) statedStays(rows []tableRow) (all []rentpaid.StatedStay) {
+	var bookings []marketplace.ID
+	var months []marketplace.Date
+	byMonth := map[stayMonth][]marketplace.RentRow{}
+	for _, r := range rows {
+		key := stayMonthOf(r.RentRow)
+		bookings, months = appendNew(bookings, r.Booking), appendNew(months, key.month)
+		byMonth[key] = append(byMonth[key], r.RentRow)
+	}
+	for _, booking := range bookings {
+		stay := rentpaid.StatedStay{Booking: booking, Guest: m.names[booking].guest}
+		for _, month := range months {
+			of := byMonth[stayMonth{month, booking}]
+			part := rentpaid.StatedNights{Month: month, Count: roomNights(of), Span: spanOf(of), Owed: total(of).Owed}
+			if month == m.Days.From {
+				stay.Nights = part
+			} else if part.Owed != 0 {
+				stay.Adjustments = append(stay.Adjustments, part)
+			}
+		}
+		all = append(all, stay)
+	}
+	return all
+}

@@ -58,6 +58,9 @@ func (b *bookingArg) act(e *env, command func(s *sqlite.Store, id marketplace.ID
 		if _, err := e.do(s, c); err != nil {
 			return err
 		}
+		if err := e.remindOfDeposit(s, id, c); err != nil {
+			return err
+		}
 		return e.printBookingState(s, id, "")
 	})
 }

@@ -186,3 +186,24 @@ func printWhoPays(e *env, stay payment.Stay, rent rentpaid.Amounts) error {
 		}
 	})
 }
+
+// remindOfDeposit follows a command that has ended a booking.
+func (e *env) remindOfDeposit(s *sqlite.Store, id marketplace.ID, done marketplace.Command) error {
+	switch done.(type) {
+	case marketplace.MarkLeft, marketplace.MoveBooking, marketplace.CancelBooking, marketplace.MarkNoShow:
+	default:
+		return nil
+	}
+	pay, err := s.WhoPays(e.ctx, id)
+	if err != nil || pay.Deposit == 0 {
+		return err
+	}
+	b, err := s.BookingDetail(e.ctx, id)
+	if err != nil {
+		return err
+	}
+	if words := pay.DepositOnEnding(&b); words != "" {
+		e.say("%s", words)
+	}
+	return nil
+}

@@ -136,9 +136,9 @@ func (n *Notice) repricedQuestion() []string {
 func (n *Notice) adviceOnRent() []string {
 	switch {
 	case n.losesRent():
-		return []string{aboutRent}
+		return append([]string{aboutRent}, n.depositBack()...)
 	case n.mayLowerRent():
-		return []string{mayRepay}
+		return append([]string{mayRepay}, n.depositBack()...)
 	}
-	return nil
+	return n.depositBack()
 }

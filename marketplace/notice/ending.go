@@ -7,6 +7,7 @@ import (
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/feature/news"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
 )
 
 // The news of a proposed change that has closed.
@@ -181,6 +182,16 @@ func (n *Notice) whyUnchanged() string {
 func (n *Notice) losesRent() bool {
 	mayHaveGuest := n.Replaced || n.ImportUndone || n.Clashed || n.GuestCame || n.HasAnother
 	return n.Key.Kind == kindCancelled && !n.Room.IsZero() && !mayHaveGuest
+}
+
+// depositBack is for news that the guest has gone or is not coming, unless they have another booking with this host.
+func (n *Notice) depositBack() []string {
+	isOff := n.Key.Kind == kindCancelled && !n.Replaced && !n.HasAnother && !n.ImportUndone
+	hasEnded := n.Departure.EndsStay() && (n.LeftEarly || n.Key.Kind == kindLeft)
+	if n.Stay == nil || n.Stay.Deposit == 0 || !isOff && !hasEnded {
+		return nil
+	}
+	return []string{n.Stay.DepositBack(payment.ToHost)}
 }
 
 func (n *Notice) thanks() string {

@@ -100,6 +100,8 @@ const (
 	checkAdvance  = "If any later nights were paid for in advance, check those too."
 	arrangeRefund = "This changes who pays for those nights, so check whether a refund is needed. " +
 		"The amount only covers past nights. " + checkAdvance
+	startLater = "The change applies to the whole stay. To start it later instead, end this booking on that day and make a new booking " +
+		"for the same room. Then change who pays on the new booking."
 )
 
 // PaidAlready warns a lead if the stay as [Stay.Corrected] gives past nights another payer. Otherwise it is empty.
@@ -107,7 +109,16 @@ func (s Stay) PaidAlready(corrected Stay, today marketplace.Date) string {
 	if len(s.guests) != len(corrected.guests) {
 		return ""
 	}
-	return s.switchedTo(corrected, today).warning("the host", arrangeRefund)
+	nights := s.switchedTo(corrected, today)
+	return nights.warning("the host", nights.advice())
+}
+
+// advice says how to leave alone any rent that goes through finance, because it may have been sent.
+func (all switchedNights) advice() string {
+	if slices.ContainsFunc(all, func(n switchedNight) bool { return n.was != byGuest }) {
+		return arrangeRefund + " " + startLater
+	}
+	return arrangeRefund
 }
 
 // PaidAlready is [Stay.PaidAlready] for all the stays that a new statement about who pays would change.
@@ -131,7 +142,11 @@ func (b *Books) PaidAlready(statement *marketplace.Entry) string {
 		return "This changes who pays for past nights of " + plural.Of(len(changed), "stay") + ". " +
 			"The guests or the trust may already have paid for those nights, so check whether any refunds are needed. " + checkAdvance
 	}
-	return slices.Concat(changed...).warning("the host", arrangeRefund)
+	nights := slices.Concat(changed...)
+	if _, isDefault := statement.Fact.(*marketplace.PaymentDefaultSet); isDefault { // that has its own date
+		return nights.warning("the host", arrangeRefund)
+	}
+	return nights.warning("the host", nights.advice())
 }
 
 // PaidAlreadyForHost warns a host who could be paid twice for past nights. Otherwise it is empty.

@@ -54,6 +54,7 @@ func TestBusyWeeks(t *testing.T) {
 		w.upsetFirstNights()
 		w.checkStories()
 		w.forgetGuests()
+		w.answerRentEmails()
 		checkMovesCostNothing(w.t, w.Rand, w.coordinator.store, w.clock, "RTP") // no always-on computer takes its calendars
 	})
 	if *histories >= 200 { // enough for the rarest

@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -19,6 +20,7 @@ type Source interface {
 	rentpaid.Source
 	notice.Source
 	BookingDetail(ctx context.Context, id marketplace.ID) (marketplace.BookingDetail, error)
+	WhoPays(ctx context.Context, booking marketplace.ID) (payment.Stay, error)
 	// Requests returns the notices of each booking, followed by its [notice.Agreement.Request].
 	Requests(context.Context, []marketplace.ID) (map[marketplace.ID][]notice.Notice, error)
 }
@@ -34,8 +36,12 @@ func Host(ctx context.Context, src Source, booking marketplace.ID) (e Email, err
 	if err != nil {
 		return e, err
 	}
+	pay, err := src.WhoPays(ctx, booking)
+	if err != nil {
+		return e, err
+	}
 	err = src.WithView(ctx, func(v marketplace.View) (err error) {
-		e, err = forHost(v, &b)
+		e, err = forHost(v, &b, pay)
 		return err
 	})
 	if err != nil {
@@ -51,7 +57,7 @@ func Host(ctx context.Context, src Source, booking marketplace.ID) (e Email, err
 	return e, nil
 }
 
-func forHost(v marketplace.View, b *marketplace.BookingDetail) (Email, error) {
+func forHost(v marketplace.View, b *marketplace.BookingDetail, pay payment.Stay) (Email, error) {
 	room, err := v.Room(b.Room)
 	if err != nil {
 		return Email{}, err
@@ -74,6 +80,9 @@ func forHost(v marketplace.View, b *marketplace.BookingDetail) (Email, error) {
 	text := "Thank you for giving a colleague a home."
 	if total > 0 { // a stay can be several bookings, so one booking's figures would mislead
 		text += " You have now hosted for " + plural.Of(total, "night") + " in total."
+	}
+	if pay.Deposit > 0 {
+		text += "\n\n" + pay.DepositBack(payment.ToHost)
 	}
 	return write(v, a, "Thank you for hosting", text, "Would you like to host again?", warnings), err
 }

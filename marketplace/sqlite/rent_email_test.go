@@ -1,0 +1,186 @@
+package sqlite_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"settle.example/settle/internal/feature/diary"
+	"settle.example/settle/internal/feature/thanks"
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+// newRentBag has Anjali with Priya from 7 December to 4 January, at £15 a night and with a deposit. It is 2 January.
+func newRentBag(t *testing.T) *postbag {
+	b := newPostbag(t, "draft")
+	b.booking = b.confirm(b.room, b.guest)
+	b.post("confirmed", payment.Set{Booking: b.booking, Deposit: 150_00})
+	b.at(0, 15)
+	b.do(b.lead, m.MarkArrived{Booking: b.booking})
+	b.at(26, 9)
+	return b
+}
+
+func (b *postbag) confirm(room, guest m.ID) m.ID {
+	id := b.do(b.lead, m.RequestBooking{Room: room, Arrivals: []m.ID{guest}, Dates: b.dates})
+	b.do(b.lead, m.AcceptBooking{Booking: id, Via: m.ViaPhone})
+	b.do(b.lead, m.ConfirmBooking{Booking: id})
+	return id
+}
+
+// lodgeNextTo has a second guest stay for the same nights, in the room of some member.
+func (b *postbag) lodgeNextTo(host m.ID) m.ID {
+	listing := room()
+	listing.Facts.Home = b.do(b.lead, m.AddHome{For: host, LodgerLimit: 2, Address: "9 Other Road"})
+	checked := m.DateOf(b.c.now) - 5
+	listing.Safety = m.RoomSafety{VouchedBy: "Ward manager", NoGas: true, SmokeAlarm: checked, COAlarm: checked, Electrical: checked}
+	listing.For, listing.Week, listing.Live, listing.Words.Title = host, 70_00, true, "Loft"
+	stay := m.NoteStay{Room: b.do(b.lead, listing), Arrivals: []m.ID{b.expect("Bina", b.dates.From)}}
+	stay.Nights = m.Range{From: b.dates.From, To: b.dates.From + 10}
+	return b.do(b.lead, stay)
+}
+
+func (b *postbag) month(s *sqlite.Store, day m.Date) *payment.Month {
+	return sure(payment.ReadMonth(b.t.Context(), s, "RA2", day, m.DateOf(b.c.now)))
+}
+
+func (b *postbag) exportRent(day m.Date) []thanks.RentEmail {
+	b.do(b.lead, b.month(b.lead, day).List)
+	return b.rentEmails(day)
+}
+
+func (b *postbag) rentEmails(day m.Date) []thanks.RentEmail {
+	return sure(thanks.Rent(b.t.Context(), b.lead, b.month(b.lead, day)))
+}
+
+// checkRentEmail also replies with thanks to each of its parts.
+func (b *postbag) checkRentEmail(d notice.Draft, wants ...string) {
+	b.t.Helper()
+	for _, want := range wants {
+		expect.Contains(b.t, d.Body, want)
+	}
+	e := posted{"rent", "priya", d.Subject, d.Body, d.HTML}
+	b.checkThanks(e, "\nAll correct\n\n-----Original Message-----\nFrom: Ann\n\n"+e.text)
+	b.checkThanks(e, "Content-Type: text/html; charset=utf-8\n\n<p>OK</p><blockquote>"+e.page)
+}
+
+func (b *postbag) replyTo(d notice.Draft, words string) string {
+	return b.imports("From: priya@example.org\nSubject: RE: " + d.Subject + "\n\n" + words + "\n\n> " + strings.ReplaceAll(d.Body, "\n", "\n> "))
+}
+
+func TestARentEmailFollowsTheRecordedList(t *testing.T) {
+	b := newRentBag(t)
+	_, err := thanks.Rent(t.Context(), b.lead, b.month(b.lead, b.dates.From))
+	expect.Contains(t, m.Sentence(err), "December 2026 has not been exported")
+
+	d := b.exportRent(b.dates.From)[0].Draft
+	b.checkRentEmail(d, "asked finance to pay you £375.", "Guest: Anjali Thomas", "For: 25 nights, 7 to 31 December", "Leaves: Monday 4 January",
+		"Deposit: £150, to return when they leave", "Ann Marsh, 01632 960101\nReference: "+b.booking.String()[:10])
+	expect.Equal(t, d.Subject, "[Practice] Your rent for December 2026")
+	expect.AtLeast(t, 80, posted{text: d.Body}.words())
+	t.Log(posted{text: d.Body}.words(), "words:", d.Body)
+
+	b.do(b.lead, b.month(b.lead, b.dates.From).MarkPaid(m.DateOf(b.c.now)))
+	b.do(b.lead, m.SetMailDomains{Domains: "nhs.net"})
+	d = b.rentEmails(b.dates.From)[0].Draft
+	b.checkRentEmail(d, "Finance has paid you £375.")
+	expect.Contains(t, d.Subject, "[secure]")
+
+	b.do(b.lead, m.MarkLeft{Booking: b.booking, On: b.dates.From + 5})
+	b.at(60, 9)
+	january := b.exportRent(b.dates.To)[0]
+	expect.Equal(t, january.Draft, notice.Draft{})
+	expect.Contains(t, january.LeftOut, "not been told")
+	call := notice.CallSheet(sure(b.lead.Notices(t.Context(), b.booking)))[0]
+	expect.Contains(t, call.Draft(m.InstantOf(b.c.now)).Body, "£150 deposit, please return it")
+	b.postDraft("left", call)
+	b.checkRentEmail(b.rentEmails(b.dates.To)[0].Draft, "£300 is due back", "Adjustment: £300 less for 20 nights in December",
+		"Stay ended: Saturday 12 December", "£150, to return to your guest")
+	expect.Contains(t, sure(thanks.Host(t.Context(), b.lead, b.booking)).Body, "£150 deposit, please return it")
+}
+
+func TestAReplyPutsEachOfItsStaysInDoubtWithOneTask(t *testing.T) {
+	b := newRentBag(t)
+	second := b.lodgeNextTo(b.priya)
+	b.post("noted")
+	d := b.exportRent(b.dates.From)[0].Draft
+	b.checkRentEmail(d, "pay you £475.", "7 to 31 December (£375)", "7 to 16 December (£100)")
+	for range 2 {
+		b.replyTo(d, "One left on the 12th")
+	}
+	tasks := b.emailTasks(b.lead)
+	expect.Len(t, tasks, 1)
+	expect.Contains(t, tasks[0].Detail, "They wrote: “One left on the 12th”")
+	news := sure(b.lead.StayNews(t.Context()))
+	expect.Equal(t, news.WordAbout(b.booking) != nil && news.WordAbout(second) != nil, true)
+	expect.Contains(t, b.rentEmails(b.dates.From)[0].LeftOut, "needs following up")
+	b.do(b.lead, tasks[0].Ways()[0].Do)
+	expect.Len(t, thanks.Drafts(b.rentEmails(b.dates.From)), 1)
+}
+
+func TestAYesToARentEmailDoesNotAnswerAnOpenChange(t *testing.T) {
+	b := newRentBag(t)
+	b.post("extension", m.ProposeChange{Booking: b.booking, Side: m.SideGuest, Dates: m.Range{From: b.dates.From, To: b.dates.To + 7}})
+	d := b.exportRent(b.dates.From)[0].Draft
+	expect.Contains(t, d.Body, "Leaves: Monday 4 January")
+	expect.Contains(t, b.replyTo(d, "Yes"), "does not answer an open request")
+	expect.Equal(t, b.stay(b.lead).Dates, b.dates)
+	expect.Len(t, b.emailTasks(b.lead), 0)
+	b.replyTo(d, "No")
+	expect.Len(t, b.emailTasks(b.lead), 1)
+}
+
+func TestWhoGetsNoRentEmail(t *testing.T) {
+	for want, upset := range map[string]func(*postbag){
+		"have been stopped": func(b *postbag) { b.do(b.lead, safety.StopPlacements{Subject: b.priya}) },
+		"not been told":     func(b *postbag) { b.do(b.lead, m.MarkLeft{Booking: b.booking}) },
+		"not on the list":   func(b *postbag) { b.lodgeNextTo(b.priya) },
+		"they have left":    func(b *postbag) { b.do(b.lead, diary.HasLeft(b.guest, b.booking, "there", m.DateOf(b.c.now))) },
+		"An email from them": func(b *postbag) {
+			b.imports("From: priya@example.org\nSubject: My guest\n\nShe has gone to a friend")
+			even(t, b.founder, b.lead)
+		},
+	} {
+		b := newRentBag(t)
+		b.exportRent(b.dates.From)
+		upset(b)
+		all := b.rentEmails(b.dates.From)
+		expect.Contains(t, all[0].LeftOut, want)
+		expect.Len(t, thanks.Drafts(all), 0, want)
+	}
+}
+
+func TestALeadGetsNothingAboutHerOwnRoomsRent(t *testing.T) {
+	b := newRentBag(t)
+	b.do(b.founder, m.ChangeRoles{Person: b.person(b.lead), Org: "RA2", Roles: m.RoleLead | m.RoleHost})
+	b.lodgeNextTo(b.person(b.lead))
+	expect.Lacks(t, fmt.Sprint(b.exportRent(b.dates.From)), "Bina")
+	expect.Len(t, b.rentEmails(b.dates.From), 1)
+	expect.Len(t, sure(thanks.Rent(t.Context(), b.founder, b.month(b.founder, b.dates.From))), 2)
+}
+
+func TestNewsOfAPaymentWarnsOfADepartureBeforeTheExport(t *testing.T) {
+	b := newRentBag(t)
+	b.do(b.lead, m.MarkLeft{Booking: b.booking, On: b.dates.From + 5})
+	b.exportRent(b.dates.From)
+	b.do(b.lead, b.month(b.lead, b.dates.From).MarkPaid(m.DateOf(b.c.now)))
+	expect.Contains(t, fmt.Sprint(sure(thanks.Paid(t.Context(), b.lead, b.priya, m.MaxDate)).Warnings), "A guest left early")
+}
+
+func TestANoToALateGuestIsLeftForAPhoneCall(t *testing.T) {
+	for later, want := range map[m.Date]string{7: "Phone them before you record an answer", 0: "Declined."} {
+		b := newPostbag(t, "draft")
+		b.booking = b.confirm(b.room, b.guest)
+		b.post("confirmed", payment.Set{Booking: b.booking, Deposit: 150_00})
+		b.post("change", m.ProposeChange{Booking: b.booking, Side: m.SideGuest, Dates: m.Range{From: b.dates.From + later, To: b.dates.To + 7}})
+		expect.Contains(t, b.replyTo(notice.Draft{Subject: b.sent[len(b.sent)-1].subject}, "No sorry"), want)
+		expect.Equal(t, strings.Contains(fmt.Sprint(b.emailTasks(b.lead)), "Phone them"), later > 0)
+		b.post("cancelled", m.CancelBooking{Booking: b.booking, Side: m.SideGuest})
+		expect.Contains(t, b.sent[len(b.sent)-1].text, "£150 deposit, please return it")
+	}
+}

@@ -48,6 +48,7 @@ func (w *week) answerRentEmails() {
 		month := m.Range{From: first, To: m.DateOf(first.Time().AddDate(0, 1, 0))}
 		w.clock.set(month.To + 1)
 		w.diary, months = append(w.diary, "It is "+w.today().Long()), append(months, month)
+		l.assumeArrivals()
 		l.upsetOne()
 		l.export(month)
 		l.sendRentEmails(month)
@@ -91,7 +92,7 @@ func (l *rentQuarter) upsetOne() {
 	guest := l.stay(s.booking).Guests()[0]
 	anyOf(l.week,
 		func() { l.must(l.lead, safety.StopPlacements{Subject: s.host.id}) },
-		func() { l.must(l.lead, m.MarkLeft{Booking: s.booking, On: l.today() - 2}) },
+		func() { l.must(l.lead, m.MarkLeft{Booking: s.booking, On: max(s.slept.From+1, l.today()-3)}) },
 		func() {
 			l.attempt(l.lead, m.MoveBooking{Booking: s.booking, To: l.offerNewRoom(l.lead, guest, s.booking), Finish: true})
 		},
@@ -105,13 +106,15 @@ func (l *rentQuarter) read(month m.Range) *payment.Month {
 	return sure(payment.ReadMonth(l.t.Context(), l.lead.store, l.lead.org, month.From, l.today()))
 }
 
-// export assumes that every guest came as booked.
-func (l *rentQuarter) export(month m.Range) {
+func (l *rentQuarter) assumeArrivals() {
 	for _, s := range l.all {
 		if b := l.stay(s.booking); b.State == m.StateConfirmed {
 			l.must(l.lead, m.MarkArrived{Booking: b.ID, On: b.Dates.From, AsPlanned: true})
 		}
 	}
+}
+
+func (l *rentQuarter) export(month m.Range) {
 	sure(l.lead.store.Do(l.t.Context(), l.read(month).List))
 	l.lead.shared = -1
 }

@@ -64,7 +64,11 @@ func (it *Item) readReply(s subject, q *question, sent string) (r reading, isNew
 	if mayAnswer || r.answer == saysNo || it.unseen || it.partial || s.edited {
 		return r, r.isNews(s, q.recorded, it.unseen)
 	}
-	return r, !w.isOnlyThanks(q.lead+" "+leadIn(it.Body), q.name, organisation.ReplaceAllString(it.Name, ""))
+	if !w.isOnlyThanks(q.lead+" "+leadIn(it.Body), q.name, organisation.ReplaceAllString(it.Name, "")) {
+		return r, true
+	}
+	it.doubtful = ""
+	return r, false
 }
 
 // decide judges one email about one question. It does not look at other answers. sent is as in [Message.readWriting].

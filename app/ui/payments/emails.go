@@ -8,6 +8,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/bookcall"
 	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/internal/drafts"
 	"settle.example/settle/app/look"
@@ -46,7 +47,7 @@ func (s *screen) offerEmails(m *payment.Month, justExported bool) {
 		verbs := []ui.Verb{
 			{Text: "Not now", Kind: xwidget.Secondary},
 			{Text: "Save " + plural.Of(count, "email"), Kind: xwidget.Primary, Do: func() bool {
-				s.saveEmails(m, read)
+				s.saveEmails(read)
 				return true
 			}},
 		}
@@ -61,6 +62,9 @@ func (s *screen) offerEmails(m *payment.Month, justExported bool) {
 		slices.SortStableFunc(all, func(x, y thanks.RentEmail) int { return min(len(x.Draft.To), 1) - min(len(y.Draft.To), 1) })
 		for i := range all {
 			rows = append(rows, emailRow(&all[i]))
+		}
+		if count > 0 {
+			rows = append(rows, xwidget.NewText(xwidget.Muted, "The emails name the guests. In NHSmail, make sure that each subject has [secure]."))
 		}
 		s.desk.Dialog("Check with the hosts", xwidget.VBox(look.Space8, xwidget.Ruled(rows...).Objects...), verbs...)
 	})
@@ -81,8 +85,8 @@ func emailRow(e *thanks.RentEmail) fyne.CanvasObject {
 }
 
 // saveEmails drafts them again, in case a stop or a departure has been shared while the dialog was open.
-func (s *screen) saveEmails(m *payment.Month, read func(context.Context) ([]thanks.RentEmail, error)) {
-	s.desk.Save("Save the emails in a new folder", "rent-emails-"+m.Days.From.Time().Format(monthLayout), func(folder string) {
+func (s *screen) saveEmails(read func(context.Context) ([]thanks.RentEmail, error)) {
+	s.desk.Save("Save the emails in a new folder", "rent-"+bookcall.EmailFolder(s.desk.Now()), func(folder string) {
 		count := 0
 		deskwork.Long(s.desk, "Saving the emails", func(ctx context.Context, _ func(int, int)) error {
 			emails, err := read(ctx)
@@ -97,7 +101,7 @@ func (s *screen) saveEmails(m *payment.Month, read func(context.Context) ([]than
 			return drafts.Save(ctx, folder, all)
 		}, func() {
 			saved := plural.Count(count, "email has", "emails have") + " been saved in “" + filepath.Base(folder) + "”. "
-			ui.Saved(s.desk, saved+drafts.Advice, folder)
+			ui.Saved(s.desk, saved+"Open each one to send it, and then delete the folder.", folder)
 		})
 	})
 }

@@ -31,6 +31,16 @@ func (s *taskSource) WhoPays(booking marketplace.ID) []string {
 	return append(pay.ForReader(room != nil && room.HostPerson() == s.a.me.Person), pay.OnlyNightsStayed()...)
 }
 
+// DepositBack is for a task about the end of a stay.
+func (s *taskSource) DepositBack(booking marketplace.ID) string {
+	pay, err := s.a.whoPays(s.ctx, booking)
+	s.keep(err)
+	if room, _ := s.Booking(booking); room != nil && room.HostPerson() == s.a.me.Person {
+		return pay.DepositBack(payment.ToHost)
+	}
+	return pay.DepositBack(payment.ToStaff)
+}
+
 // TermsAfter prices a change for a task's text.
 func (s *taskSource) TermsAfter(booking marketplace.ID, c *marketplace.BookingChange) payment.Proposal {
 	pay, err := s.a.whoPays(s.ctx, booking)

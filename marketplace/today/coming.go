@@ -85,6 +85,14 @@ func (r *reader) whoPays(booking marketplace.ID) string {
 type changeSource interface {
 	TermsAfter(booking marketplace.ID, c *marketplace.BookingChange) payment.Proposal
 	GuestShare(booking, guest marketplace.ID) marketplace.Pence
+	DepositBack(booking marketplace.ID) string
+}
+
+func (r *reader) depositBack(booking marketplace.ID) string {
+	if src, ok := r.Source.(changeSource); ok {
+		return src.DepositBack(booking)
+	}
+	return ""
 }
 
 // termsAfter says what the rent would be after a change, and who would pay it.

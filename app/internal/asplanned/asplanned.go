@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/internal/feature/probable"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/today"
 )
 
@@ -22,6 +23,7 @@ type Source interface {
 	Agenda(context.Context, today.Query) (today.Agenda, error)
 	Bookings(context.Context, marketplace.BookingFilter) ([]marketplace.BookingRow, error)
 	BookingDetail(context.Context, marketplace.ID) (marketplace.BookingDetail, error)
+	WhoPays(context.Context, marketplace.ID) (payment.Stay, error)
 	Pairings(context.Context, marketplace.PairingFilter) ([]marketplace.PairingRow, error)
 }
 
@@ -154,6 +156,13 @@ func stays(ctx context.Context, src Source, kind Kind, only []marketplace.ID, no
 	}
 	for i := range all {
 		all[i].describe(known[i], details[i], now)
+		if kind == Departure {
+			pay, err := src.WhoPays(ctx, all[i].ID)
+			if err != nil {
+				return nil, err
+			}
+			all[i].Note = pay.DepositOnEnding(details[i])
+		}
 	}
 	return all, nil
 }

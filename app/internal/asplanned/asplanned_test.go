@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/internal/feature/probable"
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/today"
 )
 
@@ -52,6 +53,8 @@ func (g *guest) ArrivalDetail(context.Context, m.ID) (m.ArrivalDetail, error) {
 func (g *guest) StayNews(context.Context) (*probable.News, error) {
 	return &probable.News{Now: g.now}, nil
 }
+
+func (*guest) WhoPays(context.Context, m.ID) (s payment.Stay, _ error) { return s, nil }
 
 func (g *guest) KnownStays(context.Context, []m.ID) (map[m.ID]*probable.Stay, error) {
 	stay := &probable.Stay{News: &probable.News{Now: g.now}, Dates: g.bed.Dates, Journeys: []*m.Journey{{Lands: g.arrival.At}}}

@@ -2,6 +2,7 @@ package booking
 
 import (
 	"fmt"
+	"strings"
 
 	"fyne.io/fyne/v2"
 
@@ -157,7 +158,7 @@ func (s *screen) cancel() {
 	}
 	if s.b.Fold.ArrivalOverdue(s.today()) {
 		form.Verb = "End booking"
-		form.Content[0] = paragraph("If they never moved in, the booking will be cancelled.")
+		form.Content[0] = paragraph(s.withDeposit("If they never moved in, the booking will be cancelled."))
 		form.Done = func(marketplace.Receipt) { s.askHowItEnds() }
 	}
 	form.Show(s.desk)
@@ -191,9 +192,14 @@ func reasonsOf(side marketplace.Side) []marketplace.Reason {
 	return guestReasons
 }
 
+// withDeposit is for words about the end of the booking.
+func (s *screen) withDeposit(text string) string {
+	return strings.TrimSpace(text + " " + s.b.pay.DepositOnEnding(&s.b.BookingDetail))
+}
+
 // cancelling says what a cancellation means, by how near the first night is.
 func (s *screen) cancelling() string {
-	text := "The nights will become available for other guests."
+	text := s.withDeposit("The nights will become available for other guests.")
 	if n := int(s.b.Dates.From - s.today()); n >= 0 && n <= 14 && !s.b.Clearance.Stopped {
 		return fmt.Sprintf("The stay starts %s. %s %s", standing.Day(s.today(), s.b.Dates.From), text, s.phoneToo())
 	}

@@ -72,7 +72,8 @@ func (s *screen) left() {
 		why.Hidden = !early(t)
 		content.Refresh()
 	}
-	content.Add(paragraph("This ends the booking, and any nights that are left become available again. You can undo this while they are still available."))
+	content.Add(paragraph(s.withDeposit("This ends the booking, and any nights that are left become available again. " +
+		"You can undo this while they are still available.")))
 	ui.ActForm{
 		Title: "Record that " + s.guest() + " left", Verb: "Record departure", Cancel: "Not yet",
 		Toast:   "You have recorded that " + s.guest() + " left.",
@@ -89,8 +90,8 @@ func (s *screen) left() {
 
 func (s *screen) noShow() {
 	s.desk.Ask(ui.Question{
-		Title: "Record that " + s.guest() + " did not arrive?", Body: fmt.Sprintf("The booking will end and no nights will be counted. "+
-			"“%s” will be available again. If the guest is only delayed, propose new dates instead.", s.b.RoomTitle),
+		Title: "Record that " + s.guest() + " did not arrive?", Body: s.withDeposit(fmt.Sprintf("The booking will end and no nights will be counted. "+
+			"“%s” will be available again. If the guest is only delayed, propose new dates instead.", s.b.RoomTitle)),
 		Verb: "Record no-show", Keep: "Go back", Destructive: true,
 	}, func() {
 		s.desk.Act(marketplace.MarkNoShow{Booking: s.b.Booking}, "You have recorded that "+s.guest()+" did not arrive.", nil)

@@ -75,6 +75,8 @@ func (u *unrecorded) KnownStays(_ context.Context, bookings []m.ID) (map[m.ID]*p
 
 func (*unrecorded) StayNews(context.Context) (*probable.News, error) { return &probable.News{}, nil }
 
+func (*unrecorded) WhoPays(context.Context, m.ID) (s payment.Stay, _ error) { return s, nil }
+
 func (*unrecorded) MayHaveUndecidedStays(context.Context) (bool, error) { return true, nil }
 
 func (*unrecorded) Agenda(context.Context, today.Query) (today.Agenda, error) {

@@ -40,6 +40,8 @@ var (
 //   - Every night slept is counted, or a lead is asked before that rent is sent.
 //   - While a guest has any bed and nobody has heard from her since she landed, some lead's Home says so. No call assumes
 //     whose home she is in.
+//   - If hosts answer their rent emails truthfully, and leads act on the replies, the lists add up to the true rent of every
+//     host who got one. No rent email tells a host of a departure, move or stop.
 //   - Every wish for help is arranged, withdrawn or listed.
 //   - Moving a guest between rooms of equal rent never changes what she or her trust pays. Each history ends with such moves.
 func TestBusyWeeks(t *testing.T) {

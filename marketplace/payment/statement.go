@@ -8,18 +8,19 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// Listed returns what this list pays for a booking, and the nights that any of the trust's lists has had. It has no names.
+// Listed returns what this list pays for a booking. Its nights are those of the trust's other lists, if this one pays for
+// none. It has no names.
 func (m *Month) Listed(booking marketplace.ID) (stay rentpaid.Ongoing, isListed bool) {
-	rows := slices.Clone(m.List.Rows)
-	if m.books != nil {
+	isOther := func(r marketplace.RentRow) bool { return r.Booking != booking }
+	rows := slices.DeleteFunc(slices.Clone(m.List.Rows), isOther)
+	if spanOf(rows).Nights() <= 0 && m.books != nil {
 		for _, list := range m.books.unreplaced() {
 			if list.counts && list.Month != m.Days.From {
 				rows = append(rows, list.Rows...)
 			}
 		}
 	}
-	rows = slices.DeleteFunc(rows, func(r marketplace.RentRow) bool { return r.Booking != booking })
-	stay.Booking, stay.Nights = booking, spanOf(rows)
+	stay.Booking, stay.Nights = booking, spanOf(slices.DeleteFunc(rows, isOther))
 	for _, s := range m.Stays() {
 		if s.Booking == booking {
 			stay.Owed += s.ToPay

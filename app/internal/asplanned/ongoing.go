@@ -84,7 +84,7 @@ func addWord(ctx context.Context, src Source, all []Absent, stay rentpaid.Ongoin
 	}
 	stay.Guest, stay.Host = cmp.Or(plural.And(b.GuestNames()), b.Guest), cmp.Or(b.HostName, b.RoomTitle)
 	way := marketplace.CorrectionWay(stay.Booking)
-	if b.State == marketplace.StateArrived && len(b.Fold.Guests()) == 1 {
+	if b.State == marketplace.StateArrived && len(b.Fold.Guests()) == 1 && !b.Clearance.Stopped {
 		way = marketplace.Way{Label: "They have left", Do: marketplace.MarkLeft{Booking: stay.Booking, On: min(b.Dates.To, today)}, Open: true}
 	}
 	return append(all, Absent{stay, probable.Absence{Doubt: probable.DoubtOf(word), Way: way}, word}), nil

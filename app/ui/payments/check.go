@@ -48,8 +48,8 @@ type stayCheck struct {
 	chosen  map[marketplace.ID]bool // the ticks that the user has changed
 	dismiss func()
 
-	total, deducted *xwidget.Text
-	deduction, list *fyne.Container
+	total, deducted, toRecover *xwidget.Text
+	deduction, recovery, list  *fyne.Container
 }
 
 func (s *screen) askAboutStays(src asplanned.Source, q questions) {
@@ -103,6 +103,8 @@ func (c *stayCheck) show(q questions) {
 	c.deducted, c.total = xwidget.NewLine(xwidget.Body, ""), xwidget.NewLine(xwidget.Strong, "")
 	c.deduction = c.addSum(xwidget.Body, "Less rent that these hosts have already had", c.deducted)
 	c.addSum(xwidget.Strong, "To pay for "+c.month.Name(), c.total)
+	c.toRecover = xwidget.NewLine(xwidget.Strong, "")
+	c.recovery = c.addSum(xwidget.Strong, "To recover", c.toRecover)
 	c.addUp()
 	if dialog := c.desk.Window().Canvas().Overlays().Top(); dialog != nil {
 		dialog.Refresh()
@@ -126,7 +128,11 @@ func doubtTag(doubt string) fyne.CanvasObject {
 }
 
 func (c *stayCheck) addAbsent(stay asplanned.Absent) {
-	nights := xwidget.NewLine(xwidget.Muted, dayAndMonth(stay.Nights.From)+" to "+dayAndMonth(stay.Nights.To-1))
+	dates := dayAndMonth(stay.Nights.From) + " to " + dayAndMonth(stay.Nights.To-1)
+	if stay.Owed == 0 {
+		dates += ", already exported"
+	}
+	nights := xwidget.NewLine(xwidget.Muted, dates)
 	words := xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Strong, stay.Who()), xwidget.Flow(look.Space8, nights, doubtTag(stay.Doubt)))
 	if stay.Word != nil {
 		words.Add(xwidget.NewText(xwidget.Muted, stay.Word.Excerpt()))
@@ -202,9 +208,10 @@ func (c *stayCheck) ticked() (bookings []marketplace.ID, owed marketplace.Pence)
 func (c *stayCheck) addUp() {
 	bookings, owed := c.ticked()
 	then, _ := c.month.AsPlanned(bookings)
-	toPay := then.Balances().Total().ToPay
-	deducted := toPay - c.month.Balances().Total().ToPay - owed
+	sum := then.Balances().Total()
+	deducted := sum.ToPay - c.month.Balances().Total().ToPay - owed
 	c.deduction.Hidden = deducted == 0
-	c.total.Content, c.deducted.Content = toPay.String(), deducted.String()
+	c.total.Content, c.deducted.Content = sum.ToPay.String(), deducted.String()
+	c.recovery.Hidden, c.toRecover.Content = sum.ToRecover == 0, sum.ToRecover.String()
 	c.list.Refresh()
 }

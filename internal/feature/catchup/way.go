@@ -91,7 +91,7 @@ func Label(step string) string {
 func (c *Call) Ways(booking Bookings) (ways []marketplace.Way, topics []string) {
 	way, topics := c.way()
 	if c.StillThere { // no command follows from a yes
-		topics = slices.Insert(topics, 0, "whether they are still living "+c.Where(booking))
+		topics = append(topics, "whether they are still living "+c.Where(booking))
 	}
 	if len(c.Homes) == 0 {
 		return []marketplace.Way{way}, topics

@@ -111,7 +111,7 @@ func (s *screen) label(a marketplace.BookingAction) string {
 		return "Record acceptance"
 	case a == marketplace.ActMove && s.b.moveAgreed:
 		return "Record move"
-	case a == marketplace.ActArrived && s.today() < s.b.Dates.From:
+	case a == marketplace.ActArrived && s.today() < s.b.DueOn():
 		return "Record early arrival"
 	}
 	return acts[a].label
@@ -127,7 +127,7 @@ func (s *screen) isLikely(a marketplace.BookingAction) bool {
 	case marketplace.ActWithdraw:
 		return s.b.State == marketplace.StateDraft || s.b.Clearance.Stopped
 	case marketplace.ActNoShow:
-		return s.b.Dates.From < s.today()
+		return s.b.DueOn() < s.today()
 	case marketplace.ActMove:
 		return s.b.moveAgreed && !s.b.Clearance.Stopped || s.b.Gap.Kind == marketplace.GapMisfit
 	case marketplace.ActCancel:
@@ -184,7 +184,7 @@ func (s *screen) repeats(a marketplace.BookingAction) bool {
 // primary reports whether an action is the expected one now. Leaving is always allowed, but primary only once it is due.
 func (s *screen) primary(a marketplace.BookingAction) bool {
 	if a == marketplace.ActArrived {
-		return s.b.State == marketplace.StateConfirmed && s.today() >= s.b.Dates.From
+		return s.b.State == marketplace.StateConfirmed && s.today() >= s.b.DueOn()
 	}
 	return acts[a].primary && !s.repeats(a) && (a != marketplace.ActLeft || s.today() >= s.b.Dates.To)
 }

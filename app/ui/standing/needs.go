@@ -15,7 +15,7 @@ var (
 // BedOf returns the state of an arrival's bed, in the words that Gaps uses.
 func BedOf(r *marketplace.ArrivalRow, now time.Time) marketplace.Provided {
 	today, booked := marketplace.DateOf(now), !r.Booking.IsZero() && r.BedState != marketplace.StateDraft
-	isStillToFly := r.Airport != "" && r.At.Date() >= today
+	isStillToFly := r.At.Date() >= today && (r.Airport != "" || !marketplace.MayLackTime(r.At)) // a first working day has neither
 	switch g := r.BedGap; {
 	case g.Kind != 0 && (g.Kind != marketplace.GapBed || r.BedState != marketplace.StateRequested):
 		return g.Provided()

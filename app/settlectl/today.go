@@ -10,6 +10,7 @@ import (
 
 	"settle.example/settle/internal/feature/catchup"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
 	"settle.example/settle/marketplace/travel"
@@ -334,7 +335,18 @@ func scriptWays(x marketplace.Task) []marketplace.Way {
 			others = append(others, way)
 		}
 	}
+	if len(calls) > 1 {
+		calls = append(calls, namingTheHome(calls[0]))
+	}
 	return append(others, calls...)
+}
+
+// namingTheHome follows a call's way for each home. A script that runs the last way unread then fails, instead of ending the
+// call without the guest's answers or saving them against the wrong host.
+func namingTheHome(call marketplace.Way) marketplace.Way {
+	tick, _ := catchup.RecordedBy(call)
+	answers := safety.Answers{From: marketplace.SideGuest, Guest: tick.Arrival}
+	return marketplace.Way{Label: catchup.Label(tick.Step) + " (enter the booking)", Do: marketplace.Batch{Commands: []marketplace.Command{answers, tick}}}
 }
 
 // answerLines returns the commands for a task that the window deals with on the record's own page.

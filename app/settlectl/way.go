@@ -237,7 +237,7 @@ func commandLine(c marketplace.Command) string {
 			return strings.Join(lines, " && ")
 		}
 	case safety.Answers:
-		return words("feedback", short(c.Booking), "--from guest --guest", short(c.Guest), "--safe YES_OR_NO --going GOING --again YES_OR_NO")
+		return words("feedback", cmp.Or(known(!c.Booking.IsZero(), short(c.Booking)), "BOOKING"), "--from guest --guest", short(c.Guest), "--safe YES_OR_NO --going GOING --again YES_OR_NO")
 	case marketplace.RecordRightToRent:
 		return words("book checked", short(c.Booking), known(c.ByHost, "--by-host"), flag("on", c.On))
 	case safety.FollowUpGuest:

@@ -318,6 +318,7 @@ type Journey struct {
 
 	AnswersFrom  Instant // earlier answers about a stay are from before the landing, or before a call was undone
 	LeftToOthers bool    // the reader has hosted them, and another lead can phone them
+	MayCover     bool    // the reader is a lead at their trust, who neither hosts them nor is kept from them
 
 	plan       GuestPlan
 	callsAgain bool  // see [planner.isForEarlierLanding]

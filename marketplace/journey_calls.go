@@ -45,6 +45,7 @@ func (p *planner) readHosting() {
 		p.HostedUntil = until
 	}
 	p.LeftToOthers = p.IsHost(p.in.Reader.Person) && p.anotherLeadCanCall()
+	p.MayCover = p.mayCover(p.in.Reader)
 }
 
 func (b JourneyBed) mayBeUsed() bool { return b.State == StateConfirmed || !b.ArrivedOn.IsZero() }
@@ -73,12 +74,15 @@ func (j *Journey) HasBedOutside() bool {
 func (p *planner) anotherLeadCanCall() bool {
 	sys := p.in.System
 	for id, person := range sys.Persons {
-		isLead := sys.IsLeadAt(Actor{Person: id, Org: person.Org, Roles: person.Roles}, p.Org, p.Today)
-		if isLead && sys.Reachable(id) && !p.IsHost(id) && !slices.Contains(p.in.KeptAway, id) {
+		if p.mayCover(Actor{Person: id, Org: person.Org, Roles: person.Roles}) && sys.Reachable(id) {
 			return true
 		}
 	}
 	return false
+}
+
+func (p *planner) mayCover(who Actor) bool {
+	return p.in.System.IsLeadAt(who, p.Org, p.Today) && !p.IsHost(who.Person) && !slices.Contains(p.in.KeptAway, who.Person)
 }
 
 // turnFor passes a call over their host, who cannot ask whether they feel safe.

@@ -132,6 +132,8 @@ func completionRoute(c marketplace.Command) (Route, bool) {
 		return ToID(PageArrival, c.Arrival).Set("do", "home"), true
 	case marketplace.ConfirmBooking: // its dialog says what the room lacks
 		return ToID(PageBooking, c.Booking).Set("do", "confirm"), true
+	case safety.Answers:
+		return ToID(PageBooking, c.Booking).Set("do", "answers").Set("guest", c.Guest.String()), true
 	case marketplace.CorrectBooking:
 		return ToID(PageBooking, c.Booking).Set("do", "correct"), true
 	case marketplace.MoveBooking:

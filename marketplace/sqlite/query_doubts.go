@@ -111,6 +111,13 @@ func (a *asking) readDenials(ctx context.Context, rows *taskrows.Rows) error {
 
 // readClosedGuests reads the people whom journeysUnderWay leaves out, although they may be in their room.
 func (a *asking) readClosedGuests(ctx context.Context, rows *taskrows.Rows) (err error) {
+	upgraded, err := a.upgradedFor(ctx, settingHappenedFrom)
+	if err != nil {
+		return err
+	}
+	if !upgraded.IsZero() {
+		rows.AskedFrom = upgraded.Date()
+	}
 	if rows.CallsFrom, _, err = a.callsFrom(ctx); err != nil {
 		return err
 	}

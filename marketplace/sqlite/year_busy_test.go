@@ -40,6 +40,7 @@ var (
 //   - Every night slept is counted, or a lead is asked before that rent is sent.
 //   - While a guest has any bed and nobody has heard from her since she landed, some lead's Home says so. No call assumes
 //     whose home she is in.
+//   - If any one lead stops working, each guest's pack and first call still reach a colleague.
 //   - If hosts answer their rent emails truthfully, and leads act on the replies, the lists add up to the true rent of every
 //     host who got one. No rent email tells a host of a departure, move or stop.
 //   - Every wish for help is arranged, withdrawn or listed.
@@ -56,6 +57,7 @@ func TestBusyWeeks(t *testing.T) {
 		w.upsetFirstNights()
 		w.checkStories()
 		w.forgetGuests()
+		w.loseALead()
 		w.answerRentEmails()
 		checkMovesCostNothing(w.t, w.Rand, w.coordinator.store, w.clock, "RTP") // no always-on computer takes its calendars
 	})

@@ -67,7 +67,7 @@ func (w *week) checkHomesAskedAbout(lead *colleague) {
 					continue
 				}
 				page := sure(lead.store.BookingDetail(w.t.Context(), asked.ID))
-				if !strings.Contains(way.Label, cmp.Or(page.HostName, page.RoomTitle)) {
+				if !strings.Contains(task.Title+way.Label, cmp.Or(page.HostName, page.RoomTitle)) {
 					w.breaks("heard", "%s could be in 2 places, and %q does not say which it asks about", w.nameOf(g.ID), way.Label)
 				}
 				w.saved["a call to a guest who could be in 2 places"]++

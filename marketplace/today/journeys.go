@@ -56,6 +56,7 @@ func (r *reader) findJourneyTasks() {
 			r.findSilence(j.Journey, laterCall)
 		}
 		r.addSteps(j.Journey, steps, call)
+		r.findUnaskedStays(j.Journey)
 	}
 }
 
@@ -66,6 +67,11 @@ func (r *reader) stepsDue(j *marketplace.Journey) []*marketplace.PlannedStep {
 	steps := slices.DeleteFunc(j.DueFor(r.me.Person, r.responsibleFor(j.Org)), func(s *marketplace.PlannedStep) bool { return !j.HasStarted(s.Key) })
 	if call := r.awaitedCall(j); call != nil && !slices.Contains(steps, call) && r.backsUp(j, call) {
 		steps = append(steps, call)
+	}
+	for _, key := range []string{marketplace.StepPack, catchup.First} {
+		if s := j.Step(key); s != nil && r.needsCover(j, s) && !slices.Contains(steps, s) {
+			steps = append(steps, s)
+		}
 	}
 	return slices.DeleteFunc(steps, func(s *marketplace.PlannedStep) bool { return j.LeftToOthers && s.IsCheckIn() })
 }

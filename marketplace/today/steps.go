@@ -107,6 +107,9 @@ func (r *reader) stepText(j *marketplace.Journey, s *marketplace.PlannedStep, mo
 	if s.Key == catchup.First {
 		t.detail = sentences(t.detail, r.whyMissing(j))
 	}
+	if s.Turn != r.me.Person {
+		t.detail = sentences(r.whoseGuest(j), t.detail)
+	}
 	if r.isLastMinute(j, s) && r.mayBeTravelling(j) {
 		t.detail += " Phone them too, because they may be travelling."
 	}

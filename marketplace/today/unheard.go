@@ -37,9 +37,7 @@ func (r *reader) isLongUnheard(j *marketplace.Journey, s *marketplace.PlannedSte
 
 // backsUp reports whether the reader also gets a first call that is someone else's turn. That person may be away.
 func (r *reader) backsUp(j *marketplace.Journey, call *marketplace.PlannedStep) bool {
-	lead := j.TurnOf("lead")
-	isTheirLead := lead == r.me.Person || (lead.IsZero() || j.IsHost(lead)) && r.responsibleFor(j.Org)
-	return isTheirLead && call.Due < r.today || r.responsibleFor(j.Org) && r.isOld(call.Due)
+	return r.isTheirLead(j) && call.Due < r.today || r.responsibleFor(j.Org) && r.isOld(call.Due)
 }
 
 // hasBadNews reports whether anything besides their silence suggests that a guest is missing.

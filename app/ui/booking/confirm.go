@@ -42,6 +42,8 @@ func (s *screen) openIfAsked() {
 		s.desk.Window().Canvas().Focus(s.message.FocusTarget())
 	case first == "move":
 		s.moveFrom(s.from)
+	case first == "answers" && s.b.feedback.ForGuest:
+		s.askGuest()
 	case !guest:
 	case first == "confirm" && s.b.State == marketplace.StateAccepted && !s.b.Clearance.Barred():
 		s.confirm()

@@ -94,6 +94,13 @@ func (s *screen) questionButtons(src safety.Source) (all []fyne.CanvasObject) {
 	return all
 }
 
+// askGuest puts the 3 questions to the guest whom the route names.
+func (s *screen) askGuest() {
+	if src, ok := s.data.(safety.Source); ok {
+		safetyforms.Ask(s.desk, src, safety.Answers{Booking: s.id, From: marketplace.SideGuest, Guest: s.asked}, nil)
+	}
+}
+
 func (s *screen) answers(incidents []safety.Incident, buttons []fyne.CanvasObject) fyne.CanvasObject {
 	private := "The host and the guest never see each other’s answers or reports."
 	if s.isOwnRoom() {

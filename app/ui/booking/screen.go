@@ -92,6 +92,7 @@ type screen struct {
 
 	first      string         // what the route asks to open once the booking has loaded; see openIfAsked
 	from       marketplace.ID // the old booking, if that is a move
+	asked      marketplace.ID // the guest, if it is their answers
 	closeRooms func()         // closes the sheet of other rooms
 }
 
@@ -107,7 +108,7 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 	arrive, _ := marketplace.ParseDate(r.Get("arrive")) // zero unless the route suggests dates
 	leave, _ := marketplace.ParseDate(r.Get("leave"))
 	return &screen{
-		closeRooms: func() {}, desk: desk, data: data, id: r.ID, first: r.Get("do"), from: r.GetID("from"),
+		closeRooms: func() {}, desk: desk, data: data, id: r.ID, first: r.Get("do"), from: r.GetID("from"), asked: r.GetID("guest"),
 		newDates: marketplace.Range{From: arrive, To: leave},
 		orgs:     marketplace.OrgNames{Reference: desk.Reference()}, photos: listing.Photos(desk.Work(), 12, data.Photo),
 	}

@@ -12,10 +12,10 @@ import (
 func (c *Call) findHomes(caller marketplace.ID) {
 	stays := c.Journey.Stays()
 	open := c.openHomes(stays)
-	own := slices.IndexFunc(open, func(b marketplace.JourneyBed) bool { return b.Host == caller })
+	own := slices.IndexFunc(open, func(b marketplace.JourneyBed) bool { return b.Host == caller && c.coversTonight(b) })
 	isOutside := c.Journey.HasBedOutside()
 	switch {
-	case own >= 0: // the question would show a host that their guest has somewhere else to go
+	case own >= 0: // the question would show a host that the guest in their house has somewhere else to go
 		c.askAbout(open[own])
 	case len(open) == 1 && c.hasBegun(open[0]) && !isOutside:
 		c.askAbout(open[0])
@@ -58,9 +58,13 @@ func (c *Call) hasBegun(b marketplace.JourneyBed) bool {
 	return !b.ArrivedOn.IsZero() || b.Dates.From <= c.Journey.Today && b.Dates.To > marketplace.NightOf(c.Journey.Lands)
 }
 
+func (c *Call) coversTonight(b marketplace.JourneyBed) bool {
+	return c.hasBegun(b) && b.Dates.To > c.Journey.Today
+}
+
 // mayHaveLeft reports whether a later call should ask if a stay is still under way.
 func (c *Call) mayHaveLeft(b marketplace.JourneyBed) bool {
-	return c.Step != First && isOpen(b) && c.hasBegun(b) && b.Dates.To > c.Journey.Today
+	return c.Step != First && isOpen(b) && c.coversTonight(b)
 }
 
 func (c *Call) askAbout(stay marketplace.JourneyBed) {
@@ -94,8 +98,10 @@ func BookingsOf(guest *marketplace.ArrivalDetail) Bookings {
 }
 
 // Where returns words such as "with Priya Nair" for the stay that the call asks about.
-func (c *Call) Where(booking Bookings) string {
-	row := booking(c.Stay.Booking)
+func (c *Call) Where(booking Bookings) string { return Where(booking(c.Stay.Booking)) }
+
+// Where is [Call.Where] for any stay.
+func Where(row marketplace.BookingRow) string {
 	if row.HostName == "" {
 		return "in “" + row.RoomTitle + "”"
 	}

@@ -52,6 +52,7 @@ type Rows struct {
 
 	ClosedGuests []Journey        // of people whose record is closed, but who still have a booking
 	CallsFrom    marketplace.Date // see [marketplace.JourneyInput.Upgraded]
+	AskedFrom    marketplace.Date // when this computer stopped using a version that never asked about a stay after the first call
 
 	// Idle means that nobody is staying, or lands within a week. It is only read while news from other computers is stale.
 	Idle bool

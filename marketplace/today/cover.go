@@ -1,0 +1,124 @@
+package today
+
+import (
+	"cmp"
+	"slices"
+
+	"settle.example/settle/internal/feature/catchup"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+)
+
+// No guest's safety depends on one person. This file passes on what her own lead or pastoral contact has not done.
+
+// coverDays is how many working days a call stays with the person whose turn it is.
+const coverDays = 3
+
+func afterWorkingDays(day marketplace.Date, n int) marketplace.Date {
+	for n > 0 {
+		if day++; day.IsWorkingDay() {
+			n--
+		}
+	}
+	return day
+}
+
+// needsCover reports whether the reader gets a colleague's unsent pack or unmade first call. An update stays with its owner.
+func (r *reader) needsCover(j *marketplace.Journey, s *marketplace.PlannedStep) bool {
+	switch {
+	case !j.MayCover || !j.HasStarted(s.Key) || s.Chased.IsZero() || s.Chased > r.today:
+	case s.Key == marketplace.StepPack:
+		return s.Changed == "" && r.fliesSoon(j) && r.now < marketplace.LandedBy(j.Lands)
+	case s.Key == catchup.First:
+		return r.today >= afterWorkingDays(j.Lands.Date(), coverDays) && r.quietOfStep(j, s) == ""
+	}
+	return false
+}
+
+// isTheirLead includes whoever stands in for a lead who is missing, or is the guest's host.
+func (r *reader) isTheirLead(j *marketplace.Journey) bool {
+	lead := j.TurnOf("lead")
+	return lead == r.me.Person || (lead.IsZero() || j.IsHost(lead)) && r.responsibleFor(j.Org)
+}
+
+// whoseGuest is empty unless the guest has another lead.
+func (r *reader) whoseGuest(j *marketplace.Journey) string {
+	lead := j.TurnOf("lead")
+	if lead.IsZero() || lead == r.me.Person || !j.Leads {
+		return ""
+	}
+	return "Their lead is " + r.nameOf(lead) + "."
+}
+
+// stepAskAboutStay is on no list of steps. Its task ends when the answers are recorded.
+const stepAskAboutStay = "ask_about_stay"
+
+// findUnaskedStays has a lead put the 3 questions that the first call could not.
+func (r *reader) findUnaskedStays(j *marketplace.Journey) {
+	call := j.Step(catchup.First)
+	if call == nil || !j.Leads || r.today <= j.Lands.Date() && !call.Answered() || j.IsHost(r.me.Person) {
+		return
+	}
+	for _, stay := range r.unaskedStays(j, call) {
+		since := max(j.Lands.Date(), stay.LeftOn)
+		if stay.LeftOn.IsZero() || call.Answered() && stay.LeftOn > call.On {
+			since = call.On
+		}
+		isMine := r.isTheirLead(j) || j.MayCover && r.today >= afterWorkingDays(since, coverDays)
+		if !isMine || since < r.rows.AskedFrom || r.isOld(max(since, call.On)) || !r.lacksAnswers(j, stay.Booking) {
+			continue
+		}
+		r.add(task{
+			kind: marketplace.TaskJourneySteps, about: j.Arrival, arrival: j.Arrival, person: j.Arrival, apart: true,
+			due: startOf(since+2) - 60, owed: r.now, step: &marketplace.PlannedStep{JourneyStep: marketplace.JourneyStep{Key: stepAskAboutStay}},
+		}, func() text { return r.askAboutStayText(j, stay, call) })
+	}
+}
+
+// unaskedStays returns each home that the guest left before the call, and her current one if the caller was not a lead.
+func (r *reader) unaskedStays(j *marketplace.Journey, call *marketplace.PlannedStep) (all []marketplace.JourneyBed) {
+	isMade := call.Status == marketplace.StatusDone
+	if isMade && r.isOld(call.On) {
+		return nil
+	}
+	day, stays := r.today, j.Stays()
+	if isMade {
+		day = call.On
+	}
+	caller := r.sys.Persons[call.By]
+	couldNotAsk := isMade && caller != nil && !caller.Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator)
+	for i, b := range stays {
+		staysOn := slices.ContainsFunc(stays[i+1:], func(next marketplace.JourneyBed) bool {
+			return cmp.Or(next.Home, next.Room) == cmp.Or(b.Home, b.Room) && next.Dates.From <= day
+		})
+		hadLeft := b.LeftOn > b.ArrivedOn && b.LeftOn <= day
+		wasThere := cmp.Or(b.ArrivedOn, b.Dates.From) <= day && day < cmp.Or(b.LeftOn, b.Dates.To) && (!b.ArrivedOn.IsZero() || !j.HasBedOutside())
+		switch {
+		case staysOn || b.Stopped: // a coordinator is already dealing with a stopped host
+		case hadLeft && (isMade || catchup.Of(j, catchup.First, r.me.Person).Stay.Booking != b.Booking), wasThere && couldNotAsk:
+			all = append(all, b)
+		}
+	}
+	return all
+}
+
+func (r *reader) lacksAnswers(j *marketplace.Journey, booking marketplace.ID) bool {
+	said, err := safety.FeedbackOn(r.View(), booking) // one unreadable booking must not hide every task
+	return err == nil && said.ForGuest && !slices.ContainsFunc(said.Given, func(a safety.GivenAnswers) bool {
+		return a.From == marketplace.SideGuest && a.Guest == j.Arrival && !a.Misfiled && a.At >= j.AnswersFrom
+	})
+}
+
+func (r *reader) askAboutStayText(j *marketplace.Journey, stay marketplace.JourneyBed, call *marketplace.PlannedStep) text {
+	row := r.BookingRow(stay.Booking)
+	why := r.nameOf(call.By) + " made the first call, but only a lead can record whether they feel safe."
+	if !stay.LeftOn.IsZero() {
+		why = "They left on " + stay.LeftOn.Long() + ", and nobody has recorded whether they felt safe there."
+	}
+	answers := safety.Answers{Booking: stay.Booking, From: marketplace.SideGuest, Guest: j.Arrival}
+	return text{
+		title:  "Ask " + r.ArrivalName(j.Arrival) + " about their stay " + catchup.Where(row),
+		detail: sentences(r.whoseGuest(j), why),
+		ways:   []marketplace.Way{{Label: "Record answers", Do: answers, Open: true}},
+	}
+}

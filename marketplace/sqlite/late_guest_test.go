@@ -81,6 +81,17 @@ var lateGuests = map[string]func(*mailing){
 		p.upgrade()
 		expect.Lacks(p.t, p.emails(), "Trust pays: £98")
 	},
+	"Home follows her share as it changes, and changes back": func(p *mailing) {
+		updates := func() string { return shown(p.t, p.lead, today.Query{Kind: "send_update"}) }
+		p.fund(14)
+		p.delayAWeek()
+		p.sendPack()
+		p.equal(updates(), "")
+		p.do(p.lead, m.Arrange{Arrival: p.guest, Gap: m.GapAstray})
+		expect.Contains(p.t, updates(), "what they pay has changed. Their share of the rent now comes to £196.")
+		p.do(p.lead, m.Unarrange{Arrival: p.guest, Gap: m.GapAstray})
+		p.equal(updates(), "")
+	},
 	"a pack from an earlier version is updated once a late arrival is recorded": func(p *mailing) {
 		p.fund(14)
 		p.delayAWeek()

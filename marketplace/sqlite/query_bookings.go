@@ -210,7 +210,7 @@ func (a *asking) bookings(ctx context.Context, found []int64) ([]marketplace.Boo
 		return err
 	})
 	if err == nil {
-		err = a.fillMovesIn(ctx, rows)
+		err = a.fillMovesIn(ctx, rows, found)
 	}
 	for i := range rows {
 		if err != nil {

@@ -3,6 +3,7 @@ package sqlite
 import (
 	"context"
 	"maps"
+	"slices"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"
@@ -116,15 +117,23 @@ func (a *asking) fillDues(ctx context.Context, rows []payment.Booking) error {
 	return err
 }
 
-// fillMovesIn keeps a list from expecting a guest before she lands.
-func (a *asking) fillMovesIn(ctx context.Context, rows []marketplace.BookingRow) error {
-	var confirmed []marketplace.ID
-	for i := range rows {
-		if rows[i].State == marketplace.StateConfirmed {
-			confirmed = append(confirmed, rows[i].Booking)
-		}
+// lateDues is dues for the bookings b that meet a condition, and have a guest who may land after the first night.
+func (a *asking) lateDues(ctx context.Context, condition string, args ...any) (map[marketplace.ID][]marketplace.Due, error) {
+	late, err := a.ids(ctx, `SELECT DISTINCT b.id FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
+		CROSS JOIN aggregate g ON g.subject = p.arrival CROSS JOIN arrival v ON v.arrival = g.id
+		WHERE `+condition+` AND (b.arrived_on IN (0, b.starts) OR b.people > 1) AND `+mayLandAfterFirstNight, args...)
+	if err != nil {
+		return nil, err
 	}
-	dues, err := a.dues(ctx, confirmed...)
+	return a.dues(ctx, late...)
+}
+
+// fillMovesIn keeps a list from expecting a guest before she lands. It takes the rows' numbers too.
+func (a *asking) fillMovesIn(ctx context.Context, rows []marketplace.BookingRow, numbers []int64) error {
+	if !slices.ContainsFunc(rows, func(r marketplace.BookingRow) bool { return r.State == marketplace.StateConfirmed }) {
+		return nil
+	}
+	dues, err := a.lateDues(ctx, "b.booking IN (SELECT value FROM json_each(?)) AND +b.state = {booking: confirmed}", list(numbers))
 	for i := range rows {
 		r := &rows[i]
 		if day := marketplace.DaysOf(r, dues[r.Booking]).MovesIn; day > r.Dates.From && r.ArrivedOn.IsZero() {

@@ -20,6 +20,7 @@ type keptFold struct {
 	arrival  *marketplace.Arrival
 	brief    *keptJourney // of the arrival
 	overseen *keptJourney // the same with nothing unsealed, which a coordinator's Home reads between visits to Arrivals
+	bills    *keptBills   // of the arrival
 	room     *marketplace.Room
 	reader   marketplace.Actor // of the room; see hideConcerns
 }

@@ -54,38 +54,6 @@ func (a *asking) fillBedNews(ctx context.Context, people ...traveller) error {
 	return a.fillBills(ctx, people, live)
 }
 
-// fillBills adds what each guest pays for her live stays. A list only needs that if there is a sent bill to compare.
-func (a *asking) fillBills(ctx context.Context, people []traveller, live map[marketplace.ID]marketplace.Instant) error {
-	people = slices.DeleteFunc(slices.Clone(people), func(p traveller) bool { return !p.hasSentBill && !p.maySendPack })
-	wanted := map[marketplace.ID]marketplace.Instant{}
-	for _, p := range people {
-		for _, b := range p.beds {
-			if since, isLive := live[b.Booking]; isLive {
-				wanted[b.Booking] = since
-			}
-		}
-	}
-	if len(wanted) == 0 {
-		return nil
-	}
-	stays, err := a.termsByBooking(ctx, wanted)
-	for _, p := range people {
-		for i := 0; i < len(p.beds) && err == nil; i++ {
-			b := &p.beds[i]
-			stay, isLive := stays[b.Booking]
-			if !isLive {
-				continue
-			}
-			if !b.RentChanged.IsZero() { // only the whole booking has its earlier rents
-				stay, err = a.whoPays(ctx, b.Booking)
-			}
-			_, own := stay.For(p.id).Parts()
-			b.News.Bill = marketplace.Bill{Booking: b.Booking, Rent: own.Rent, From: own.Nights.From}
-		}
-	}
-	return err
-}
-
 // noteLowerBill is for a pack that recorded no bill. It counts a late arrival as a correction if the guest was to pay.
 func (a *asking) noteLowerBill(ctx context.Context, b *marketplace.JourneyBed, guest traveller) error {
 	if guest.hasSentBill || b.State != marketplace.StateArrived || b.ArrivedOn <= b.Dates.From+1 || b.Dates.To <= a.today {

@@ -20,9 +20,12 @@ func (s *Store) PaymentFacts(ctx context.Context, org string) (marketplace.Payme
 }
 
 // paymentStatements returns everything that decides who pays, for every organisation.
+var paymentKinds = []any{
+	marketplace.TermsCarried{}.Kind(), marketplace.PaymentDefaultSet{}.Kind(), marketplace.GuestPayerSet{}.Kind(), marketplace.PaymentSet{}.Kind(),
+}
+
 func (a *asking) paymentStatements(ctx context.Context) ([]*marketplace.Entry, error) {
-	entries, err := entriesWhere(ctx, a.querier, "id IN (SELECT entry FROM statement WHERE kind IN (?, ?, ?, ?))", marketplace.TermsCarried{}.Kind(),
-		marketplace.PaymentDefaultSet{}.Kind(), marketplace.GuestPayerSet{}.Kind(), marketplace.PaymentSet{}.Kind())
+	entries, err := entriesWhere(ctx, a.querier, "id IN (SELECT entry FROM statement WHERE kind IN (?, ?, ?, ?))", paymentKinds...)
 	return foldable(entries), err
 }
 

@@ -38,9 +38,7 @@ func (a *asking) readBookings(ctx context.Context, rows *taskrows.Rows) (err err
 				EXISTS (SELECT 1 FROM aggregate g CROSS JOIN call c ON c.arrival = g.id WHERE g.subject = b.arrival), 0), `+overtaken+`,
 			iif(b.state = {booking: arrived}, EXISTS (SELECT 1 FROM booking_person p CROSS JOIN aggregate g ON g.subject = p.arrival
 				CROSS JOIN arrival v ON v.arrival = g.id WHERE p.booking = b.booking AND p.left_on IS NULL AND v.closed), 0),
-			r.id, b.owner, b.people > 1, iif(b.arrived_on IN (0, b.starts) OR b.people > 1, EXISTS (SELECT 1 FROM booking_person p
-				CROSS JOIN aggregate g ON g.subject = p.arrival CROSS JOIN arrival v ON v.arrival = g.id
-				WHERE p.booking = b.booking AND `+mayLandAfterFirstNight+`), 0)
+			r.id, b.owner, b.people > 1
 		FROM booking b CROSS JOIN room r ON r.room = b.room WHERE b.booking IN (
 			SELECT booking FROM booking WHERE state IN ({booking: requested, accepted})
 				AND (deadline >= ?3 OR held_to > 0 OR consent_at > 0 OR arrived_on > 0)
@@ -62,9 +60,13 @@ func (a *asking) readBookings(ctx context.Context, rows *taskrows.Rows) (err err
 				&b.ID, &b.Arrival, &b.Host, &b.HostOrg, &b.GuestOrg, &b.State, &b.Dates.From, &b.Dates.To,
 				&b.ArrivedOn, &b.LeftOn, &b.Deadline, &b.PendingAt, &b.NewsAt, &b.Held, &b.Suspended, &b.HostLeft,
 				&b.HasHome, &b.NeedsCheck, &b.OldestCheck, &b.Disputed, &b.InCall, &b.Overtaken, &b.GuestClosed,
-				&b.Room, &b.Owner, &b.Shared, &b.LandsLate,
+				&b.Room, &b.Owner, &b.Shared,
 			}
 		})
+	if err != nil {
+		return err
+	}
+	dues, err := a.lateDues(ctx, "b.state IN ({booking: confirmed, arrived})")
 	if err != nil {
 		return err
 	}
@@ -78,7 +80,8 @@ func (a *asking) readBookings(ctx context.Context, rows *taskrows.Rows) (err err
 		return err
 	})
 	for i := range rows.Bookings {
-		rows.Bookings[i].Changes = changes[rows.Bookings[i].ID]
+		b := &rows.Bookings[i]
+		b.Changes, b.Dues = changes[b.ID], dues[b.ID]
 	}
 	return err
 }

@@ -48,25 +48,19 @@ func (r *reader) findStayTasks(b booking) {
 	}
 }
 
-// daysOf only reads the whole booking if a guest may land late.
-func (r *reader) daysOf(b *taskrows.Booking) marketplace.StayDays {
-	if b.LandsLate {
-		if _, whole := r.CheckedBooking(b.ID); whole != nil {
-			return whole.Days()
-		}
-	}
-	return marketplace.DaysOf(&marketplace.BookingRow{State: b.State, Dates: b.Dates, ArrivedOn: b.ArrivedOn, LeftOn: b.LeftOn}, nil)
+func daysOf(b *taskrows.Booking) marketplace.StayDays {
+	return marketplace.DaysOf(&marketplace.BookingRow{State: b.State, Dates: b.Dates, ArrivedOn: b.ArrivedOn, LeftOn: b.LeftOn}, b.Dues)
 }
 
 // addArrival asks about the day on which the guests probably came, once it has come. Its age counts from their first paid night.
 func (r *reader) addArrival(b booking) {
-	days := r.daysOf(b.Booking)
+	days := daysOf(b.Booking)
 	if days.MovesIn > r.today {
 		return
 	}
 	r.addForBooking(b, marketplace.TaskMarkArrived, startOf(days.Paid.From), func(row marketplace.BookingRow) text {
 		guests, stay := row.AllGuests(), r.stayOf(b.Booking)
-		if b.Shared && b.LandsLate {
+		if len(b.Dues) > 1 {
 			guests = cmp.Or(r.firstToCome(b.ID), guests)
 		}
 		title := fmt.Sprintf("Did %s arrive on %s?", guests, days.MovesIn.Long())
@@ -153,13 +147,14 @@ func (r *reader) findRightToRent(b booking) {
 	if b.Dates.To <= r.today && r.staysOn(b) {
 		return
 	}
-	window, due := marketplace.RightToRentWindow(r.today), cmp.Or(b.ArrivedOn, b.Dates.From)
-	if b.Dates.From > r.today+window {
+	window, due := marketplace.RightToRentWindow(r.today), daysOf(b.Booking).MovesIn
+	hasOwnDays := len(b.Dues) > 1 // sharers who may land apart
+	if max(b.Dates.From, due) > r.today+window {
 		return
 	}
-	if !b.OldestCheck.IsZero() || b.LandsLate {
+	if !b.OldestCheck.IsZero() || hasOwnDays {
 		lasts := marketplace.Date(28 * marketplace.RuleOn("right_to_rent_follow_up", r.today).Number) // days, at least
-		if !b.LandsLate && b.OldestCheck >= max(due-window, r.today+window-lasts) {
+		if !hasOwnDays && b.OldestCheck >= max(due-window, r.today+window-lasts) {
 			return
 		}
 		room, whole := r.CheckedBooking(b.ID)
@@ -173,7 +168,7 @@ func (r *reader) findRightToRent(b booking) {
 	}
 	r.addForBooking(b, marketplace.TaskRightToRent, startOf(due), r.rightToRentText)
 	// Many hosts can only make the check when the guest reaches their door.
-	r.tasks[len(r.tasks)-1].allDay = b.ArrivedOn.IsZero() || b.LandsLate
+	r.tasks[len(r.tasks)-1].allDay = b.ArrivedOn.IsZero() || due > b.ArrivedOn
 }
 
 // rightToRentHeadline says how many of the checks are past their day.

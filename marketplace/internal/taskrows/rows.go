@@ -138,11 +138,11 @@ type Booking struct {
 	Disputed            bool // see [marketplace.Booking.Dispute]
 	GuestClosed         bool // someone who is staying has a closed record
 	Suspended, HostLeft bool
-	HasHome             bool             // which has the address
-	NeedsCheck          bool             // of the right to rent
-	OldestCheck         marketplace.Date // zero while an adult has none
-	LandsLate           bool             // a guest may, so only the whole booking can say when they move in
-	Changes             []Change         // open ones, the earliest deadline first
+	HasHome             bool              // which has the address
+	NeedsCheck          bool              // of the right to rent
+	OldestCheck         marketplace.Date  // zero while an adult has none
+	Dues                []marketplace.Due // nil unless a guest may land after the first night
+	Changes             []Change          // open ones, the earliest deadline first
 }
 
 // Rehousing is how far the guests of a stopped room are from having another.

@@ -115,6 +115,9 @@ func (r *reader) askAboutStayText(j *marketplace.Journey, stay marketplace.Journ
 	if !stay.LeftOn.IsZero() {
 		why = "They left on " + stay.LeftOn.Long() + ", and nobody has recorded whether they felt safe there."
 	}
+	if phone := r.ArrivalRow(j.Arrival).Personal.Phone; phone != "" {
+		why += " Phone them on " + phone + "."
+	}
 	answers := safety.Answers{Booking: stay.Booking, From: marketplace.SideGuest, Guest: j.Arrival}
 	return text{
 		title:  "Ask " + r.ArrivalName(j.Arrival) + " about their stay " + catchup.Where(row),

@@ -57,7 +57,10 @@ func (m *Month) Statements() (all []rentpaid.Statement, _ error) {
 	if err != nil {
 		return nil, err
 	}
-	balances, rows, leftOut := recorded.Balances(), recorded.tableRows(), m.hostsLeftOut(recorded.List.Rows)
+	balances, leftOut, rowsOf := recorded.Balances(), m.hostsLeftOut(recorded.List.Rows), map[rentpaid.Payee][]tableRow{}
+	for _, r := range recorded.tableRows() {
+		rowsOf[r.host.key] = append(rowsOf[r.host.key], r)
+	}
 	for _, a := range m.Additions {
 		if host := m.hostNow(a.Booking); balances.Of(host.key).Name == "" {
 			balances = append(balances, rentpaid.Balance{Payee: host.key, Name: host.Name})
@@ -65,7 +68,7 @@ func (m *Month) Statements() (all []rentpaid.Statement, _ error) {
 	}
 	me := m.audit.merges.Kept(m.audit.preparer.key.ID)
 	for _, b := range balances {
-		own := slices.DeleteFunc(slices.Clone(rows), func(r tableRow) bool { return r.host.key != b.Payee })
+		own := rowsOf[b.Payee]
 		isMine := slices.ContainsFunc(own, func(r tableRow) bool { return m.hostNow(r.Booking).key.ID == me })
 		if b.ID.IsZero() || b.ID == me || isMine {
 			continue

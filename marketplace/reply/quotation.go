@@ -37,23 +37,21 @@ type writing struct {
 func (w writing) all() string { return strings.Join(slices.Concat(w.own, w.inside, w.below), "\n") }
 
 // readWriting sorts the lines of an email. sent has whatever Settle may have written to the sender.
-func (m *Message) readWriting(sent string) (w writing) {
+func (m *Message) readWriting(sent string) writing {
 	own, quoted := m.divide()
-	w.own = own
-	w.inside, w.below = notSent(quoted, quoted, sent, letters)
-	return w
+	inside, below := notSent(quoted, quoted, sent, letters)
+	return writing{own, inside, below}
 }
 
 // readByPattern is [Message.readWriting] for a reply to an email that asked for no answer.
-func (m *Message) readByPattern(sent string) (w writing) {
+func (m *Message) readByPattern(sent string) writing {
 	own, quoted := m.divide()
-	w.own = own
 	unnamed := strings.Split(withoutNames(strings.Join(quoted, "\n")), "\n")
-	w.inside, w.below = notSent(quoted, unnamed, withoutNames(sent)+ownLines, pattern)
-	if typed(slices.Concat(w.own, w.inside)) == nil { // they may have typed over a figure, and added nothing
+	inside, below := notSent(quoted, unnamed, withoutNames(sent)+ownLines, pattern)
+	if typed(slices.Concat(own, inside)) == nil { // they may have typed over a figure, and added nothing
 		return m.readWriting(sent)
 	}
-	return w
+	return writing{own, inside, below}
 }
 
 // divide separates the quotation from the rest.

@@ -197,6 +197,7 @@ func FuzzRead(f *testing.F) {
 	f.Add(o.email("Accept TAG", "--b\r\nContent-Type: text/html\r\n\r\n<p>Yes\r\n--b--", "Content-Type: multipart/mixed; boundary=b"))
 	f.Add(o.fill("From,Subject,Body\n\"Field, Nora\",Accept TAG,\"a\nb\"\n"))
 	f.Add(o.fill("Nora Field\tDecline TAG\t09:00"))
+	f.Add(o.email("Re: Your rent for May", "OK\n> Guest *Ada Obi*\n> For: 2 nights, 1 to 2 May\n> Recruitment lead: Bea\n> Reference: REF"))
 	f.Fuzz(func(t *testing.T, text string) {
 		var mail reply.Mail
 		mail.Add("file", strings.NewReader(text))

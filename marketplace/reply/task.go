@@ -88,7 +88,7 @@ func (it *Item) reminder(v marketplace.View, email diary.Email) (_ diary.Add, er
 	} else {
 		email.Pairing = q.about
 	}
-	if len(it.task.bookings) > 1 {
+	if len(it.task.bookings) > 1 || !q.booking {
 		email.Bookings = it.task.bookings
 	}
 	var contact marketplace.ContactDetails

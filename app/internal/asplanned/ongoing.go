@@ -52,10 +52,7 @@ func CheckOngoing(ctx context.Context, src Source, m *payment.Month) (all []Abse
 	}
 	for _, id := range inDoubt {
 		stay, isListed := m.Listed(id)
-		if !isListed {
-			continue
-		}
-		if i := slices.IndexFunc(all, func(a Absent) bool { return a.Booking == id }); i >= 0 {
+		if !isListed || slices.ContainsFunc(all, func(a Absent) bool { return a.Booking == id }) {
 			continue
 		}
 		if all, err = addWord(ctx, src, all, stay, news); err != nil {

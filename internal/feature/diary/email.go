@@ -11,7 +11,7 @@ type Email struct {
 	Digest           string           // the same in every import; empty for any other note
 	Undated          string           // the Digest of a copy that has no date
 	Booking, Pairing marketplace.ID   // what it is about, if that is known
-	Bookings         []marketplace.ID // all of them, if it is about several
+	Bookings         []marketplace.ID // all its bookings, if it is about several records
 }
 
 // IsAbout reports whether the email refers to a booking.

@@ -27,8 +27,9 @@ type Note struct {
 	Done      bool
 	Changes   []Change // oldest first
 
-	others  []Reader // who an open reminder can be handed to
-	isQuote bool
+	others     []Reader // who an open reminder can be handed to
+	isQuote    bool
+	isRecorded bool // see [HasLeft]
 }
 
 // Change is something that was done to a reminder.
@@ -47,7 +48,8 @@ func (d *desk) note(t *thread) Note {
 		Text: t.Fields[fieldText], KeptUntil: t.Until, MayErase: d.mayErase(t.Line), Due: t.due, Done: t.done,
 	}
 	n.isQuote, n.Email = t.Fields[fieldQuotes] != "", t.email()
-	n.Left, n.Done = t.id(fieldLeft), n.Done || d.isRecorded(t)
+	n.Left, n.isRecorded = t.id(fieldLeft), d.isRecorded(t)
+	n.Done = n.Done || n.isRecorded
 	if s.isRoom {
 		n.AboutName = t.Fields[fieldQuotes]
 	}
@@ -124,6 +126,9 @@ func excerpt(whole string) string {
 
 // Ways returns what any reader can do with the note.
 func (n *Note) Ways() []marketplace.Way {
+	if n.isRecorded { // reopening it would change nothing
+		return nil
+	}
 	if n.Done {
 		return []marketplace.Way{{Label: "Reopen", Do: MarkDone{Note: n.ID, Reopen: true}}}
 	}

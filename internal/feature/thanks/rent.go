@@ -189,7 +189,8 @@ func (r *rentReader) whyLeftOut(v marketplace.View, s *rentpaid.Statement) (stri
 			return "Placements with them have been stopped.", nil
 		}
 	}
-	switch isUnknown := func(stay rentpaid.StatedStay) bool { return r.agreements[stay.Booking] == nil }; {
+	isUnknown := func(stay rentpaid.StatedStay) bool { return r.agreements[stay.Booking] == nil }
+	switch {
 	case r.obstacles[s.ID] != "":
 		return r.obstacles[s.ID], nil
 	case r.news.WordFrom(s.ID) != nil:

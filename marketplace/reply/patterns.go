@@ -45,7 +45,8 @@ func pattern(line string) string {
 func withoutNames(text string) string {
 	return namesInLine.ReplaceAllStringFunc(text, func(found string) string {
 		name := strings.Join(namesInLine.FindStringSubmatch(found)[1:], "")
-		if hasHedge(name) || hasAny(name, newsWords) {
+		isTitle := strings.HasSuffix(found, `"`)
+		if !isTitle && (hasHedge(name) || hasAny(name, newsWords)) {
 			return found
 		}
 		at := strings.LastIndex(found, name)

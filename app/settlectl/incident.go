@@ -30,7 +30,10 @@ type incidentAddCmd struct {
 	Person  string      `placeholder:"PERSON" help:"The member, arrival or room that the problem is about. Only leads and coordinators can use this."`
 	Kind    safety.Kind `required:"" enum:"safety,behaviour,home,money,other" placeholder:"KIND" help:"The type of problem: safety, behaviour, home, money or other. If a lead or coordinator records a safety incident about a host or volunteer, placements with that person stop."`
 	About   string      `enum:",host,volunteer,guest" default:"" placeholder:"WHO" help:"Enter guest to record a problem that a host or volunteer has with their guest. Default: the host or volunteer, unless that is you."`
+	AtRisk  bool        `help:"The guest named with --person is the person at risk. Without this, Settle warns leads before they place the guest."`
 }
+
+var errAtRiskNeedsGuest = usageError{errors.New("use --at-risk with --person, to name the guest who is at risk")}
 
 // Run records the incident.
 func (c *incidentAddCmd) Run(e *env) error {
@@ -39,6 +42,8 @@ func (c *incidentAddCmd) Run(e *env) error {
 		return usageError{errors.New("use one of --booking, --pairing or --person to choose what the problem is about")}
 	case c.About != "" && c.Person != "":
 		return usageError{errors.New("use --about with --booking or --pairing")}
+	case c.AtRisk && c.Person == "":
+		return errAtRiskNeedsGuest
 	}
 	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
 		report, err := c.report(e, s)
@@ -54,6 +59,9 @@ func (c *incidentAddCmd) Run(e *env) error {
 		if c.About == "host" && c.Pairing != "" {
 			e.warn("A report on a match cannot be filed on a host, so this one will be filed on " + briefing.About +
 				". Name the host in your description. A coordinator can then correct who it is about.")
+		}
+		if briefing.AsksAtRisk && !c.AtRisk {
+			e.warn("This report will warn leads before they place the guest. If the guest is the person at risk, use --at-risk.")
 		}
 		receipt, err := e.doTyped(s, "description of what happened", func(text string) marketplace.Command {
 			report.Text = text
@@ -76,7 +84,7 @@ func (c *incidentAddCmd) Run(e *env) error {
 }
 
 func (c *incidentAddCmd) report(e *env, s *sqlite.Store) (r safety.Report, err error) {
-	r = safety.Report{Kind: c.Kind, AboutGuest: c.About == "guest"}
+	r = safety.Report{Kind: c.Kind, AboutGuest: c.About == "guest", AtRisk: c.AtRisk}
 	switch {
 	case c.Booking != "":
 		r.Booking, err = e.booking(s, c.Booking)
@@ -112,6 +120,7 @@ type incidentOut struct {
 	OwnerName  string      `json:"owner_name,omitempty"`
 	Stopped    bool        `json:"placements_stopped"`
 	Misfiled   bool        `json:"filed_by_mistake,omitempty"`
+	AtRisk     bool        `json:"guest_at_risk,omitempty"`
 }
 
 func incidentRow(x *safety.Incident) incidentOut {
@@ -119,7 +128,7 @@ func incidentRow(x *safety.Incident) incidentOut {
 		Incident: x.ID.String(), Kind: x.Kind, State: cmp.Or(known(x.Open, "open"), "closed"), Title: x.Title, About: x.About,
 		Person: idText(x.Person), Room: idText(x.Room), Booking: idText(x.Booking), Pairing: idText(x.Pairing),
 		Reported: instant(x.Reported), ReportedBy: x.ReportedBy, Owner: idText(x.Owner), OwnerName: x.OwnerName,
-		Stopped: !x.Stopped.IsZero(), Misfiled: x.Misfiled,
+		Stopped: !x.Stopped.IsZero(), Misfiled: x.Misfiled, AtRisk: x.AtRisk,
 	}
 }
 
@@ -242,7 +251,8 @@ func showIncident(p *paper, x *safety.Incident) {
 	for _, r := range x.Readers {
 		readers = append(readers, r.Name)
 	}
-	lines(p, "Incident", x.ID.String(), "Type", x.Kind.Label(), "About", x.About, "Also involved", x.Involves,
+	lines(p, "Incident", x.ID.String(), "Type", x.Kind.Label(), "About", x.About,
+		"Person at risk", known(x.AtRisk, x.About), "Also involved", x.Involves,
 		"Booking", short(x.Booking), "Match", short(x.Pairing), "Status", incidentStatus(x), "Owner", incidentOwner(x),
 		"Who can read it", plural.And(readers), "Kept until", x.KeptUntil.Long(), "Correction", x.Correction)
 	p.f("\n%s  %s reported it\n%s\n", x.Reported, line(x.ReportedBy), paragraph(x.Text, "  "))

@@ -14,12 +14,16 @@ type incidentCorrectCmd struct {
 	Pairing string `xor:"subject" placeholder:"ID" help:"The right match, instead of a booking."`
 	Person  string `xor:"subject" placeholder:"PERSON" help:"The right member, arrival or room, instead of a booking."`
 	About   string `enum:",host,volunteer,guest" default:"" placeholder:"WHO" help:"Enter guest if the problem is with the guest on that booking or match. Default: the host or volunteer."`
+	AtRisk  bool   `help:"The guest named with --person is the person at risk."`
 }
 
 // Run corrects the incident, and prints it.
 func (c *incidentCorrectCmd) Run(e *env) error {
 	if c.About != "" && c.Booking+c.Pairing == "" || c.About == "host" && c.Pairing != "" {
 		return usageError{errors.New("use --about with the host’s --booking or the volunteer’s --pairing")}
+	}
+	if c.AtRisk && c.Person == "" {
+		return errAtRiskNeedsGuest
 	}
 	return c.showAfter(e, func(s *sqlite.Store, id marketplace.ID) (err error) {
 		var right safety.Report
@@ -33,6 +37,7 @@ func (c *incidentCorrectCmd) Run(e *env) error {
 		receipt, err := e.doTyped(s, "reason for the correction", func(text string) marketplace.Command {
 			return safety.CorrectIncident{
 				Incident: id, Booking: right.Booking, Pairing: right.Pairing, Person: right.Person, AboutGuest: right.AboutGuest, Text: text,
+				AtRisk: c.AtRisk,
 			}
 		})
 		if err != nil || !refiles {

@@ -105,7 +105,7 @@ func (x *incident) rulesOutPlace() bool {
 	return counts && !x.reporterOnly && !x.place().IsZero() && x.mistake == ""
 }
 
-// Reported reports whether the actor can read an open safety incident about a guest.
+// Reported reports whether the actor can read an open safety incident about a guest, other than as the person at risk.
 func (Guards) Reported(v marketplace.View, guest marketplace.ID) (bool, error) {
 	return withDesk(v, func(d *desk) (bool, error) {
 		return slices.ContainsFunc(d.incidents(), func(x *incident) bool { return x.warnsOf(guest) }), nil
@@ -114,7 +114,7 @@ func (Guards) Reported(v marketplace.View, guest marketplace.ID) (bool, error) {
 
 func (x *incident) warnsOf(guest marketplace.ID) bool {
 	open := x.kind == KindSafety && !x.ended && !x.reporterOnly
-	return open && x.about == marketplace.SideGuest && slices.Contains(x.records, guest)
+	return open && !x.atRisk && x.about == marketplace.SideGuest && slices.Contains(x.records, guest)
 }
 
 // warnNewTrusts is a coordinator's duty, because only they can write for another trust.

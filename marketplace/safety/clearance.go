@@ -127,13 +127,14 @@ func (d *desk) approvalEnds(person marketplace.ID) approvalEnds {
 	})
 }
 
-// LastIncidents returns, by guest, when the latest safety incident that involves them was reported.
+// LastIncidents returns, by guest, when the latest safety incident that involves them was reported. It leaves out those
+// marked [Report.AtRisk], which are no reason to check a room again.
 func (Guards) LastIncidents(v marketplace.View) (map[marketplace.ID]marketplace.Instant, error) {
 	return withDesk(v, func(d *desk) (map[marketplace.ID]marketplace.Instant, error) {
 		last := map[marketplace.ID]marketplace.Instant{}
 		for _, x := range d.incidents() {
 			for _, guest := range x.records {
-				if x.kind == KindSafety && !x.reporterOnly && x.mistake == "" {
+				if x.kind == KindSafety && !x.reporterOnly && x.mistake == "" && !x.atRisk {
 					last[guest] = max(last[guest], x.opened())
 				}
 			}

@@ -42,6 +42,8 @@ const (
 	fieldGoing marketplace.Field = 162
 	fieldAgain marketplace.Field = 163
 
+	fieldAtRisk marketplace.Field = 164 // 1 if the guest is the person at risk
+
 	fieldChecks marketplace.Field = 170 // a line each
 
 	fieldReason marketplace.Field = 175 // a private reason, beside its plain code in the same entry

@@ -145,6 +145,7 @@ type Incident struct {
 	Guests                 []marketplace.ID
 	About                  string // the name of the person or room
 	Involves               string // the other side and the room, if any
+	AtRisk                 bool   // see [Report]
 
 	Text       string
 	ReportedBy string
@@ -193,6 +194,18 @@ func Incidents(v marketplace.View) ([]Incident, error) {
 	})
 }
 
+// OpenIncidentsOf returns the open incidents that involve a guest, and that the actor deals with.
+func OpenIncidentsOf(v marketplace.View, guest marketplace.ID) ([]Incident, error) {
+	return withDesk(v, func(d *desk) (all []Incident, _ error) {
+		for _, x := range d.incidents() {
+			if !x.ended && !x.reporterOnly && slices.Contains(x.records, guest) {
+				all = append(all, d.describeIncident(x))
+			}
+		}
+		return all, nil
+	})
+}
+
 // IncidentByID fails with NotFound for an incident that the actor may not read.
 func IncidentByID(v marketplace.View, id marketplace.ID) (Incident, error) {
 	return withDesk(v, func(d *desk) (Incident, error) {
@@ -209,7 +222,7 @@ func (d *desk) describeIncident(x *incident) Incident {
 	described := Incident{
 		ID: x.id, Kind: x.kind, Open: !x.ended, Person: x.person, Room: x.room, Booking: x.booking,
 		Pairing: x.pairing, Guests: x.guests, Text: report.fields[fieldText], ReportedBy: d.personName(x.reporter()),
-		Reported: x.opened(), KeptUntil: x.keptUntil(), ReporterOnly: x.reporterOnly,
+		Reported: x.opened(), KeptUntil: x.keptUntil(), ReporterOnly: x.reporterOnly, AtRisk: x.atRisk,
 	}
 	described.About, described.Involves = d.describeMatter(&x.matter)
 	described.Title = x.title(described.About)

@@ -22,6 +22,7 @@ type CorrectIncident struct {
 	Booking, Pairing, Person marketplace.ID // at most one
 	AboutGuest               bool
 	Text                     string // why
+	AtRisk                   bool   // as in [Report]; the first report's mark was about someone else
 }
 
 // Decide implements [marketplace.Command].
@@ -69,7 +70,7 @@ var errMayNotCorrect = marketplace.Errorf(marketplace.NotAllowed, "Only a coordi
 	"Ask one of them.")
 
 func (c CorrectIncident) matter(d *desk, x *incident) (matter, error) {
-	m, err := Report{Booking: c.Booking, Pairing: c.Pairing, Person: c.Person, AboutGuest: c.AboutGuest}.matter(d)
+	m, err := Report{Booking: c.Booking, Pairing: c.Pairing, Person: c.Person, AboutGuest: c.AboutGuest, AtRisk: c.AtRisk}.matter(d)
 	if len(m.guests) == 0 { // only the person was wrong
 		m.guests, m.org = x.guests, x.thread.org
 	}

@@ -19,6 +19,12 @@ type matter struct {
 	party                  marketplace.ID // the host or volunteer of the booking or pairing
 	room, booking, pairing marketplace.ID
 	guests                 []marketplace.ID
+	atRisk                 bool // see [Report]
+}
+
+// isOnGuestsRecord reports whether it names a guest, and no booking or match.
+func (m *matter) isOnGuestsRecord() bool {
+	return m.about == marketplace.SideGuest && m.booking.IsZero() && m.pairing.IsZero()
 }
 
 // place returns the host or volunteer who is involved or, failing that, the room.
@@ -33,11 +39,15 @@ func (m *matter) content(kind Kind, text string) fields {
 	if m.room.IsZero() && m.person.IsZero() {
 		m.room = m.subject()
 	}
-	return fields{
+	content := fields{
 		fieldAct: actReport, fieldKind: string(kind), fieldText: text, fieldAbout: digits(m.about),
 		fieldPerson: idLines(m.person), fieldParty: idLines(m.party), fieldHidden: idLines(m.hidden...), fieldRooms: idLines(m.room),
 		fieldBooking: idLines(m.booking), fieldPairing: idLines(m.pairing), fieldGuests: idLines(m.guests...),
 	}
+	if m.atRisk {
+		content[fieldAtRisk] = "1"
+	}
+	return content
 }
 
 func matterIn(org string, f fields) matter {
@@ -45,6 +55,7 @@ func matterIn(org string, f fields) matter {
 		cover: cover{person: f.id(fieldPerson), name: f[marketplace.FieldName], hidden: with(f.ids(fieldHidden), f.id(fieldPerson))},
 		org:   org, about: marketplace.Side(f.number(fieldAbout)), party: f.id(fieldParty),
 		room: f.id(fieldRooms), booking: f.id(fieldBooking), pairing: f.id(fieldPairing), guests: f.ids(fieldGuests),
+		atRisk: f.number(fieldAtRisk) == 1,
 	}
 }
 
@@ -175,6 +186,8 @@ type Report struct {
 	AboutGuest bool
 	Kind       Kind
 	Text       string
+	// AtRisk says that the guest in Person is the one at risk, so the report gives no warning about placing them.
+	AtRisk bool
 }
 
 // Decide implements [marketplace.Command].
@@ -192,6 +205,19 @@ func (c Report) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 }
 
 func (c Report) matter(d *desk) (matter, error) {
+	m, err := c.subject(d)
+	if err != nil {
+		return m, err
+	}
+	if c.AtRisk && !m.isOnGuestsRecord() {
+		return m, marketplace.Errorf(marketplace.Invalid, "Only a guest can be marked as the person at risk. "+
+			"Choose the guest’s own record. If they are afraid of a host or volunteer, report that person instead.")
+	}
+	m.atRisk = c.AtRisk
+	return m, nil
+}
+
+func (c Report) subject(d *desk) (matter, error) {
 	about := marketplace.SideHost
 	if c.AboutGuest {
 		about = marketplace.SideGuest
@@ -267,7 +293,7 @@ func (d *desk) mayStop(m *matter) bool { return m.about == marketplace.SideHost 
 // raise opens a safety incident on someone's behalf, or adds to the one that is open about the same stay or match.
 func (d *desk) raise(m matter, origin, text string) {
 	i := slices.IndexFunc(d.incidents(), func(x *incident) bool {
-		same := x.booking == m.booking && x.pairing == m.pairing && x.about == m.about && x.place() == m.place()
+		same := x.booking == m.booking && x.pairing == m.pairing && x.about == m.about && x.place() == m.place() && x.atRisk == m.atRisk
 		return same && x.kind == KindSafety && !x.ended && !x.reporterOnly && slices.Equal(x.guests, m.guests)
 	})
 	if i < 0 {
@@ -289,6 +315,8 @@ type Briefing struct {
 	Readers   string // who can read the report
 	Warning   string // if no coordinator, or nobody at all, can read it
 	Stops     string // what a safety incident does, if it would stop placements
+
+	AsksAtRisk bool // it is on a guest's own record, so it can have [Report.AtRisk]
 }
 
 // BriefingFor describes a report before its type and text are known.
@@ -298,7 +326,7 @@ func BriefingFor(v marketplace.View, c Report) (Briefing, error) {
 		if err != nil {
 			return Briefing{}, err
 		}
-		b := Briefing{Emergency: d.emergency(m.org)}
+		b := Briefing{Emergency: d.emergency(m.org), AsksAtRisk: m.isOnGuestsRecord()}
 		m.content(c.Kind, "") // names the room
 		b.About, _ = d.describeMatter(&m)
 		readers := "the coordinators and the recruitment leads"

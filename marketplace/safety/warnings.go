@@ -70,7 +70,7 @@ func (d *desk) readWarnings() (all []*openWarning) {
 		w := &openWarning{involves: with(d.allRecords(ids(x.party)), with(x.records, x.booking)...), describe: x.warning}
 		if x.about == marketplace.SideHost {
 			w.about = with(x.duplicates, x.person, x.room)
-		} else if x.kind != KindSafety { // see [Guards.Reported]
+		} else if x.kind != KindSafety && !x.atRisk { // see [Guards.Reported]
 			w.about = x.records
 		}
 		all = append(all, w)

@@ -54,6 +54,9 @@ func (r *reader) findIncidentTasks() {
 		if !x.Stopped.IsZero() {
 			t.detail += " Placements have been stopped."
 		}
+		if x.AtRisk {
+			t.detail += " Check that they have a safe bed. If this is about their host, stop placements."
+		}
 		if x.Deleted {
 			t.also = fmt.Sprintf("It will be deleted after %s unless someone adds a note or closes it.", x.KeptUntil.Long())
 		}

@@ -91,6 +91,9 @@ func (p *incidentPage) load() {
 func (p *incidentPage) show() {
 	x := &p.x
 	p.header.SetTitle(x.Title, x.Involves)
+	if x.AtRisk {
+		p.header.SetTitle(x.Title, "They are the person at risk.")
+	}
 	p.body.Objects = nil
 	if !x.Stopped.IsZero() {
 		p.body.Add(p.stopBanner())

@@ -131,3 +131,17 @@ func TestALongReportShowsOnlyItsStart(t *testing.T) {
 	uitest.All[*xwidget.Link](row)[0].OnTapped()
 	uitest.Wants(t, d.Dialogs[0].Content, "First.", "Last.")
 }
+
+func TestAReportOnAGuestAsksWhetherSheIsAtRisk(t *testing.T) {
+	for _, answer := range []string{"yes", "no"} {
+		s := newStay(t)
+		safetyforms.Report(s, s.lead, safety.Report{Person: s.lead.Arrival(), Kind: safety.KindSafety, Text: "Threats."}, nil)
+		s.submit()
+		uitest.Wants(t, s.dialog().Content, "Select whether they are the person at risk")
+		expect.Len(t, read(t, s.lead, safety.Incidents), 0)
+
+		input[*xwidget.RadioGroup](s, 0).SetValue(answer)
+		s.submit()
+		expect.Equal(t, read(t, s.lead, safety.Incidents)[0].AtRisk, answer == "yes")
+	}
+}

@@ -77,8 +77,14 @@ func reportForm(c safety.Report, b briefings, isStaff bool) ui.ActForm {
 	brief()
 	content := xwidget.VBox(look.Space8, xwidget.NewInsetText(b.host.Emergency), readers, warning)
 	f.Content = []fyne.CanvasObject{content}
+	atRisk := xwidget.NewRadioGroup([]xwidget.Option{{Value: "yes", Label: "Yes"}, {Value: "no", Label: "No, or I am not sure"}}, nil)
+	atRiskField := xwidget.NewField("Is "+b.host.About+" the person at risk?",
+		"Unless you select Yes, Settle warns leads before they place this guest.", atRisk)
 	f.Command = func() marketplace.Command {
-		c.Kind, c.Text = safety.Kind(kind.Value()), text.Text()
+		if b.host.AsksAtRisk && atRisk.Value() == "" {
+			atRiskField.SetError("Select whether they are the person at risk.")
+		}
+		c.Kind, c.Text, c.AtRisk = safety.Kind(kind.Value()), text.Text(), atRisk.Value() == "yes"
 		return c
 	}
 	if !isStaff || c.Person.IsZero() && b.own() {
@@ -93,6 +99,9 @@ func reportForm(c safety.Report, b briefings, isStaff bool) ui.ActForm {
 			brief()
 			content.Refresh()
 		}))
+	}
+	if b.host.AsksAtRisk {
+		f.Content = append(f.Content, atRiskField)
 	}
 	f.Content = append(f.Content, kindField, textField)
 	return f

@@ -1,0 +1,63 @@
+package safety_test
+
+import (
+	"testing"
+
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+)
+
+// warnsOfPlacing reports whether Ada's lead reads anything before placing a guest.
+func (s *scheme) warnsOfPlacing(guest marketplace.ID) bool {
+	s.t.Helper()
+	reported, err := safety.Guards{}.Reported(s.lea.View(), guest)
+	expect.NoError(s.t, err)
+	warnings, err := safety.WarningsAbout(s.lea.View(), marketplace.ID{}, guest)
+	expect.NoError(s.t, err)
+	return reported || len(warnings) > 0
+}
+
+func TestAGuestWhoIsAtRiskIsNotTheRisk(t *testing.T) {
+	for _, kind := range safety.Kinds() {
+		s := newScheme(t)
+		id := s.do(s.lea, safety.Report{Person: s.ada, Kind: kind, Text: "A man keeps knocking.", AtRisk: true})
+		expect.Equal(t, s.warnsOfPlacing(s.ada), false)
+		expect.Equal(t, len(all(s, s.lea, safety.Guards{}.LastIncidents)), 0)
+		expect.Equal(t, read(s, s.cora, safety.IncidentByID, id).AtRisk, true)
+		onHerPage, err := safety.WarningsAbout(s.lea.View(), s.ada)
+		expect.NoError(t, err)
+		expect.Len(t, onHerPage, 1)
+
+		s.do(s.lea, safety.Report{Person: s.ada, Kind: kind, Text: "She sent threats."})
+		expect.Equal(t, s.warnsOfPlacing(s.ada), true)
+	}
+}
+
+func TestALaterConcernDoesNotTakeTheMark(t *testing.T) {
+	s := newScheme(t)
+	bea := s.lea.Arrival()
+	s.do(s.lea, safety.Report{Person: bea, Kind: safety.KindSafety, Text: "A man keeps knocking.", AtRisk: true})
+	s.do(s.lea, marketplace.CloseArrival{Arrival: bea, Reason: marketplace.ReasonSafety})
+	expect.Len(t, all(s, s.lea, safety.Incidents), 2)
+	expect.Equal(t, s.warnsOfPlacing(bea), true)
+}
+
+func TestOnlyAGuestsOwnRecordTakesTheMark(t *testing.T) {
+	s := newScheme(t)
+	for _, c := range []safety.Report{{Person: s.hana.Person}, {Person: s.room}, {Booking: s.booking}, {Booking: s.booking, AboutGuest: true}} {
+		expect.Equal(t, read(s, s.lea, safety.BriefingFor, c).AsksAtRisk, false)
+		c.Kind, c.Text, c.AtRisk = safety.KindSafety, "Threats.", true
+		s.refused(s.lea, c, marketplace.Invalid)
+	}
+}
+
+func TestACorrectionSaysAgainWhoIsAtRisk(t *testing.T) {
+	for _, atRisk := range []bool{false, true} {
+		s := newScheme(t)
+		bea := s.lea.Arrival()
+		id := s.do(s.lea, safety.Report{Person: s.ada, Kind: safety.KindSafety, Text: "There were threats.", AtRisk: true})
+		s.do(s.cora, safety.CorrectIncident{Incident: id, Person: bea, AtRisk: atRisk, Text: "It was Bea."})
+		expect.Equal(t, s.warnsOfPlacing(bea), !atRisk)
+	}
+}

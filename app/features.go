@@ -43,6 +43,7 @@ import (
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/reply"
 	"settle.example/settle/marketplace/report"
+	"settle.example/settle/marketplace/roomoffer"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/travel"
@@ -68,6 +69,7 @@ var (
 	_ drafts.Source      = data{}
 	_ callsheet.Data     = data{}
 	_ listing.HostSource = data{}
+	_ roomoffer.Rooms    = data{}
 	_ payments.Recorder  = data{}
 	_ ui.ContactSource   = data{}
 	_ ui.GuestFinder     = data{}

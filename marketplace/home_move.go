@@ -37,38 +37,68 @@ func (b *batchView) followAddress(h *Home, address string) error {
 		if r.Facts.Home != h.ID || r.State == RoomRetired || !mayRelocate {
 			continue
 		}
-		if err := b.relocate(ChangeRoom{Room: id, Facts: facts}, moved); err != nil {
+		if err := b.decide(ChangeRoom{Room: id, Facts: facts, homeMoved: moved}); err != nil {
 			return err
 		}
 	}
 	return err
 }
 
-// relocate makes a change of address. Another house has none of the old one's safety checks, permission, journeys or way in, so
-// its listing is paused until the checks are entered.
-func (b *batchView) relocate(c ChangeRoom, moved bool) error {
-	if !moved {
-		return b.decide(c)
+// leavesHouse reports whether a change puts a room into another house. An organisation's room stays in its building, so its
+// address is only ever corrected.
+func (c ChangeRoom) leavesHouse(v View, r *Room) (bool, error) {
+	if c.homeMoved || c.undoesMove || c.Facts.Home == r.Facts.Home || r.Facts.OfOrganisation() {
+		return c.homeMoved, nil
 	}
-	if err := b.follow(c.Room); err != nil {
-		return err
-	}
-	r, err := b.Room(c.Room)
+	was, err := r.address(v)
 	if err != nil {
-		return err
+		return false, err
 	}
-	listed, err := r.Opened(b.Opened)
-	if err == nil && r.State == RoomLive && !r.Facts.Pending {
-		err = b.decide(MoveRoom{Room: r.ID, To: RoomPaused})
-	}
+	is, err := (&Room{Facts: c.Facts}).address(v)
+	return was != "" && is != "" && !house.Same(was, is), err
+}
+
+// relocate makes a change that moves a room. Another house has none of the old one's safety checks, permission, journeys or way
+// in, so its listing is paused until the checks are entered.
+func (c ChangeRoom) relocate(v View, r *Room, standing map[Field]string) ([]Draft, error) {
+	old, err := r.safetyAnswers(v)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	b.take(r.restoreCommutes(&Room{Facts: r.Facts}))
-	declared, contact := r.Declared(), *cmp.Or(c.Contact, &ContactChange{})
-	declared.Consents, contact.DoorNotes = false, cmp.Or(contact.DoorNotes, new(""))
-	c.Declared, c.Contact, c.Safety = &declared, &contact, &RoomSafety{VouchedBy: listed[FieldVouchedBy]}
-	return b.decide(c)
+	drafts, paused := r.restoreCommutes(&Room{Facts: r.Facts}), *r
+	if r.State == RoomLive && !r.Facts.Pending {
+		drafts, paused.State = append(drafts, Draft{Subject: r.ID, Fact: &RoomMoved{To: RoomPaused}}), RoomPaused
+	}
+	safety := cmp.Or(c.Safety, &old).without(old)
+	safety.VouchedBy = cmp.Or(safety.VouchedBy, old.VouchedBy)
+	declared, contact := *cmp.Or(c.Declared, new(r.Declared())), *cmp.Or(c.Contact, &ContactChange{})
+	declared.Consents = declared.Consents && !r.Declared().Consents
+	contact.DoorNotes = cmp.Or(contact.DoorNotes, new(""))
+	c.Declared, c.Contact, c.Safety = &declared, &contact, &safety
+	changed, err := c.change(v, &paused, standing)
+	return append(drafts, changed...), err
+}
+
+// without removes the dates that are those of another house.
+func (s RoomSafety) without(old RoomSafety) RoomSafety {
+	for i, date := range s.dates() {
+		if *date == *old.dates()[i] {
+			*date = 0
+		}
+	}
+	return s
+}
+
+// dropClearedChecks removes the dates that a form still shows, if a move has cleared them since it was opened.
+func (c *ChangeRoom) dropClearedChecks(v View, r *Room) error {
+	if c.Was == nil || c.Safety == nil {
+		return nil
+	}
+	current, err := r.safetyAnswers(v)
+	if err == nil && current.SmokeAlarm.IsZero() && !c.Was.SafetyAnswers().SmokeAlarm.IsZero() {
+		c.Safety = new(c.Safety.without(c.Was.SafetyAnswers()))
+	}
+	return err
 }
 
 // house returns an ID that changes whenever the room is in another house.
@@ -93,7 +123,7 @@ func (f *RoomFacts) at(address string) RoomFacts {
 }
 
 // readdress returns a room's facts at an address. A corrected address keeps a host's home, and with it their approval.
-func (b *batchView) readdress(r *Room, address string) (facts RoomFacts, _ error) {
+func (b *batchView) readdress(r *Room, owner ID, address string) (facts RoomFacts, _ error) {
 	was, err := r.address(b)
 	if err != nil {
 		return facts, err
@@ -106,8 +136,8 @@ func (b *batchView) readdress(r *Room, address string) (facts RoomFacts, _ error
 		return facts, b.decide(ChangeHome{Home: facts.Home, Address: address, Was: &HomeRow{}})
 	}
 	added := SubjectOf(b.Next(0))
-	facts.Home, err = b.homeFor(&r.Facts, r.Owner, address)
-	if was != "" && facts.Home == added { // a visit may have been recorded before the room had any home
+	facts.Home, err = b.homeFor(&r.Facts, owner, address)
+	if was != "" && facts.Home == added && !r.Facts.OfOrganisation() { // a visit may have been recorded before the room had any home
 		b.take([]Draft{{Fact: &HomeMoved{Home: added}}})
 	}
 	return facts, err

@@ -57,6 +57,7 @@ func (c TakeBack) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	drafts = append(drafts, ended...)
+	var lastUndone ID
 	for _, id := range slices.DeleteFunc(subjects, c.skips) {
 		undo, err := c.history(past, id)
 		if err != nil {
@@ -66,13 +67,13 @@ func (c TakeBack) Decide(v View) ([]Draft, error) {
 		if err != nil && !isRefusal(err) {
 			return nil, err
 		}
-		if c.Each != nil {
+		if c.Each != nil && (err != nil || !undo.isRoomIn(v, lastUndone)) {
 			c.Each(id, err)
 		}
 		if err != nil {
 			continue
 		}
-		drafts = append(drafts, taken...)
+		drafts, lastUndone = append(drafts, taken...), id
 		if _, recorded := undo.imported[0].Fact.(*ArrivalRecorded); recorded {
 			copies, err := copiesOfName(past, id)
 			if err != nil {
@@ -103,7 +104,8 @@ func copiesOfName(v View, arrival ID) (refs []Ref, _ error) {
 func importKind(f Fact) bool {
 	switch f.(type) {
 	case *ArrivalRecorded, *ArrivalChanged, *ArrivalReopened, *RoomListed, *RoomChanged, *RoomPriced, *KeeperBlocked, *RoomBlockAsked, *OfferMade, *OfferChanged,
-		*OfferMadeV2, *OfferMoved, *RoomOwner, *RoomDeclared, *CommuteStated, *TeamNamed, *AnswersGiven, *StepTicked, *RoomPhotoAdded:
+		*OfferMadeV2, *OfferMoved, *RoomOwner, *RoomDeclared, *CommuteStated, *TeamNamed, *AnswersGiven, *StepTicked, *RoomPhotoAdded,
+		*HomeChanged:
 		return true
 	}
 	return false
@@ -174,6 +176,8 @@ func (u *undoing) drafts(v PastView, needs *dependants) ([]Draft, error) {
 		return MoveOffer{Offer: u.id, To: OfferClosed}.Decide(v)
 	case *OfferChanged, *OfferMoved:
 		return u.offer(v)
+	case *HomeChanged:
+		return u.address(v)
 	}
 	return u.room(v)
 }
@@ -255,6 +259,25 @@ func (u *undoing) offer(v View) ([]Draft, error) {
 	return append(drafts, moved...), err
 }
 
+// isRoomIn reports whether this is a room in a home. A row that changed both is only counted once.
+func (u *undoing) isRoomIn(v View, home ID) bool {
+	was, _ := FoldRoom(v.System(), u.before)
+	return was != nil && !home.IsZero() && was.Facts.Home == home
+}
+
+// address restores the address of a home that the import corrected.
+func (u *undoing) address(v View) ([]Draft, error) {
+	was, _ := FoldHome(v.System(), u.before)
+	if was == nil {
+		return nil, errTouched
+	}
+	opened, err := v.Opened(was.Last)
+	if err != nil {
+		return nil, err
+	}
+	return ChangeHome{Home: u.id, Address: opened[FieldAddress], Was: &HomeRow{}}.Decide(v)
+}
+
 // room restores the rent first, as an import does, then the listing, and unblocks the nights that the import blocked.
 func (u *undoing) room(v View) ([]Draft, error) {
 	was, _ := FoldRoom(v.System(), u.before)
@@ -269,7 +292,7 @@ func (u *undoing) room(v View) ([]Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	change := ChangeRoom{Room: u.id, Facts: was.Facts, Declared: new(was.Declared()), Words: &RoomWords{
+	change := ChangeRoom{Room: u.id, Facts: was.Facts, Declared: new(was.Declared()), undoesMove: true, Words: &RoomWords{
 		Title: text[FieldTitle], Description: text[FieldDescription], HouseRules: text[FieldHouseRules],
 		Notes: HouseholdIn(text[FieldHousehold], was.Facts.Features),
 	}}
@@ -279,14 +302,15 @@ func (u *undoing) room(v View) ([]Draft, error) {
 	if was.Week == 0 && is.Week > 0 {
 		return nil, Errorf(Changed, "The import gave this room its first rent. Change the rent, or pause the listing.")
 	}
-	before, errBefore := was.safetyAnswers(v)
-	after, errAfter := is.safetyAnswers(v)
+	before, errBefore := was.Opened(v.Opened)
+	after, errAfter := is.Opened(v.Opened)
 	if err := cmp.Or(errBefore, errAfter); err != nil {
 		return nil, err
 	}
-	if before != after {
-		change.Safety = &before
+	if safety := was.Facts.safetyIn(before); safety != is.Facts.safetyIn(after) {
+		change.Safety = &safety
 	}
+	change.Contact = RoomContact{DoorNotes: before[FieldDoorNotes]}.Changed(RoomContact{DoorNotes: after[FieldDoorNotes]})
 	var drafts []Draft
 	for _, c := range []struct {
 		needed  bool
@@ -305,6 +329,9 @@ func (u *undoing) room(v View) ([]Draft, error) {
 		drafts = append(drafts, next...)
 	}
 	drafts = slices.Concat(drafts, is.restoreCommutes(was), u.removePhotos())
+	if was.State == RoomLive && is.State == RoomPaused { // by a move
+		drafts = append(drafts, Draft{Subject: u.id, Fact: &RoomMoved{To: RoomLive}})
+	}
 	if was.Owner != is.Owner {
 		drafts = append(drafts, Draft{Fact: &RoomOwner{Of: u.id, Person: was.Owner}})
 	}

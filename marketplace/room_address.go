@@ -41,14 +41,12 @@ func (c GiveAddress) Decide(v View) ([]Draft, error) {
 			return nil, err
 		}
 		change := ChangeRoom{Room: id, Contact: contact, Facts: r.Facts.at(c.Address)}
-		was, err := r.address(b)
-		if err == nil && c.Home.IsZero() {
-			change.Facts, err = b.readdress(r, c.Address)
+		if c.Home.IsZero() {
+			if change.Facts, err = b.readdress(r, r.Owner, c.Address); err != nil {
+				return nil, err
+			}
 		}
-		if err == nil {
-			err = b.relocate(change, was != "" && change.Facts.Home != r.Facts.Home && !r.HostPerson().IsZero())
-		}
-		if err != nil {
+		if err := b.decide(change); err != nil {
 			return nil, err
 		}
 	}
@@ -191,6 +189,9 @@ func (r *Room) wayIn(v View, guestOrg string) (Private, error) {
 	}
 	if host.Phone == "" && own.phoneRemoved() {
 		fields[FieldPhone] = "" // readers merge this over the number that was sent before
+	}
+	if notes, known := listed[FieldDoorNotes]; known { // likewise, so that the old house's are not kept
+		fields[FieldDoorNotes] = notes
 	}
 	to := []Audience{{Ring: RingLeads, Org: guestOrg}}
 	if r.Facts.Host.IsZero() { // so that the other leads of the room can tell that the address was sent

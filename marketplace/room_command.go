@@ -169,7 +169,7 @@ func (f *RoomFacts) checkHome(v View) error {
 }
 
 // ChangeRoom replaces a listing's facts, and its texts, contacts and safety dates if they are given. Host,
-// organisation, supply and import key never change. MoveRoom changes the state.
+// organisation, supply and import key never change. MoveRoom changes the state, except that a move to another house pauses it.
 type ChangeRoom struct {
 	Room     ID
 	Facts    RoomFacts
@@ -179,6 +179,9 @@ type ChangeRoom struct {
 	Declared *Declaration   // nil keeps the current values
 	Week     Pence          // a rent that changes together with what it includes or with the area; zero keeps it
 	Was      *RoomDetail    // what the form loaded; fields that the user left alone keep their current value
+
+	homeMoved  bool // the room's home has just been given the address of another house
+	undoesMove bool // the change brings back the checks of the house that it returns to
 }
 
 // Decide implements [Command].
@@ -187,12 +190,27 @@ func (c ChangeRoom) Decide(v View) ([]Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	today := DateOf(v.Now())
 	standing, err := r.Words(v.Text)
 	if err != nil {
 		return nil, err
 	}
 	c.rebaseOn(r, standing)
+	if err := c.dropClearedChecks(v, r); err != nil {
+		return nil, err
+	}
+	moves, err := c.leavesHouse(v, r)
+	if err != nil {
+		return nil, err
+	}
+	if moves {
+		return c.relocate(v, r, standing)
+	}
+	return c.change(v, r, standing)
+}
+
+// change drafts the change of a room whose texts are standing.
+func (c ChangeRoom) change(v View, r *Room, standing map[Field]string) ([]Draft, error) {
+	today := DateOf(v.Now())
 	if c.Words != nil {
 		c.Words = new(*c.Words) // the caller may decide again
 		c.Words.reconcilePets(&c.Facts, HouseholdIn(standing[FieldHousehold], r.Facts.Features).Pets)

@@ -189,6 +189,13 @@ func (c ImportRoom) update(v *batchView, id ID) ([]Draft, error) {
 	if err := cmp.Or(c.addHostDetails(v, r, &change), c.fillAnswers(v, r, &change)); err != nil {
 		return nil, err
 	}
+	moves, err := change.leavesHouse(v, r)
+	if err != nil {
+		return nil, err
+	}
+	if moves { // the new house's checks may be older than the old one's
+		change.Safety = &c.Checks
+	}
 	drafts, err := change.Decide(v)
 	if err != nil {
 		return nil, err
@@ -288,9 +295,20 @@ func (c ImportRoom) addHostDetails(v *batchView, r *Room, change *ChangeRoom) er
 		}
 	}
 	change.Contact = is.Changed(was)
-	if c.Address != "" {
-		change.Facts.Home, err = v.homeFor(&r.Facts, cmp.Or(c.Owner, r.Owner), c.Address)
+	return c.addAddress(v, r, change)
+}
+
+// addAddress does what typing the address would, unless the room already has that address and its host.
+func (c ImportRoom) addAddress(v *batchView, r *Room, change *ChangeRoom) error {
+	if c.Address == "" {
+		return nil
 	}
+	was, err := r.address(v)
+	if err != nil || !r.Owner.IsZero() && addressKey(was) == addressKey(c.Address) {
+		return err
+	}
+	facts, err := v.readdress(r, cmp.Or(c.Owner, r.Owner), c.Address)
+	change.Facts.Home = facts.Home
 	return err
 }
 

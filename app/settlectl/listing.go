@@ -248,18 +248,23 @@ func (r *roomArg) act(e *env, command func(id marketplace.ID) marketplace.Comman
 // change is act for a command that needs the room's current details.
 func (r *roomArg) change(e *env, command func(*marketplace.RoomDetail) marketplace.Command, remarks ...func(*marketplace.RoomDetail)) error {
 	return e.withID(e.room, r.Room, func(s *sqlite.Store, id marketplace.ID) error {
-		d, err := s.RoomDetail(e.ctx, id)
-		if err != nil {
-			return err
-		}
-		if err := e.takeOver(s, &d); err != nil {
-			return err
-		}
-		if _, err := e.do(s, command(&d)); err != nil {
+		if err := e.changeRoom(s, id, command); err != nil {
 			return err
 		}
 		return e.printListingState(s, id, remarks...)
 	})
+}
+
+func (e *env) changeRoom(s *sqlite.Store, id marketplace.ID, command func(*marketplace.RoomDetail) marketplace.Command) error {
+	d, err := s.RoomDetail(e.ctx, id)
+	if err != nil {
+		return err
+	}
+	if err := e.takeOver(s, &d); err != nil {
+		return err
+	}
+	_, err = e.do(s, command(&d))
+	return err
 }
 
 // listingPriceCmd sets the rent.

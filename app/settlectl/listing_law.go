@@ -6,6 +6,8 @@ import (
 
 	"settle.example/settle/internal/feature/giveaway"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/roomoffer"
+	"settle.example/settle/marketplace/sqlite"
 )
 
 // declareFlags are what a host declares of a room.
@@ -70,31 +72,56 @@ type listingDeclareCmd struct {
 
 // Run changes it.
 func (c *listingDeclareCmd) Run(e *env) error {
-	return c.change(e, func(d *marketplace.RoomDetail) marketplace.Command {
-		declared := c.declareFlags.over(d.Declared())
-		declared.Since = cmp.Or(c.Since, declared.Since)
-		change := marketplace.ChangeRoom{Room: d.ID, Facts: d.Facts, Declared: &declared}
-		change.Facts.Shared = cmp.Or(enumByName(c.SharedSpace, marketplace.SharedNo), d.Facts.Shared)
-		if notes := c.livingFlags.over(d.Household); notes != d.Household {
-			notes = c.checked(e, marketplace.RoomWords{Notes: notes}, d.Facts.Supply, giveaway.Known{Address: d.Address, DoorNotes: d.DoorNotes}).Notes
-			change.Words = &marketplace.RoomWords{Title: d.Title, Description: d.Description, HouseRules: d.Rules, Notes: notes}
+	return e.withID(e.room, c.Room, func(s *sqlite.Store, id marketplace.ID) error {
+		if err := e.changeRoom(s, id, func(d *marketplace.RoomDetail) marketplace.Command { return c.command(e, d) }); err != nil {
+			return err
 		}
-		if c.Furnished {
-			change.Facts.Guards |= marketplace.Furnished
+		return e.printListingState(s, id, e.caution, func(d *marketplace.RoomDetail) { c.nameOtherRooms(e, s, d) })
+	})
+}
+
+// nameOtherRooms says which rooms in the same house lack the new dates.
+func (c *listingDeclareCmd) nameOtherRooms(e *env, s *sqlite.Store, d *marketplace.RoomDetail) {
+	given := marketplace.RoomSafety{Gas: c.Gas, Electrical: c.Electrical, SmokeAlarm: c.SmokeAlarm, COAlarm: c.COAlarm}
+	if given == (marketplace.RoomSafety{}) {
+		return
+	}
+	others, err := roomoffer.SameHouse(e.ctx, s, d)
+	if err != nil { // the change has been saved
+		e.warn("Settle could not check for other rooms at this address. " + marketplace.Sentence(err))
+	}
+	for i, other := range others {
+		if _, behind := roomoffer.ShareChecks(given, &others[i]); behind {
+			e.say("“%s” is at the same address, and does not have these dates. To add them, use the same options with: settlectl listing declare %s",
+				line(other.Title), short(other.ID))
 		}
-		if h := &change.Facts.Household; c.Adults > 0 {
-			h.Adults, h.Children = int(c.Adults), int(c.Children)
+	}
+}
+
+func (c *listingDeclareCmd) command(e *env, d *marketplace.RoomDetail) marketplace.Command {
+	declared := c.declareFlags.over(d.Declared())
+	declared.Since = cmp.Or(c.Since, declared.Since)
+	change := marketplace.ChangeRoom{Room: d.ID, Facts: d.Facts, Declared: &declared}
+	change.Facts.Shared = cmp.Or(enumByName(c.SharedSpace, marketplace.SharedNo), d.Facts.Shared)
+	if notes := c.livingFlags.over(d.Household); notes != d.Household {
+		notes = c.checked(e, marketplace.RoomWords{Notes: notes}, d.Facts.Supply, giveaway.Known{Address: d.Address, DoorNotes: d.DoorNotes}).Notes
+		change.Words = &marketplace.RoomWords{Title: d.Title, Description: d.Description, HouseRules: d.Rules, Notes: notes}
+	}
+	if c.Furnished {
+		change.Facts.Guards |= marketplace.Furnished
+	}
+	if h := &change.Facts.Household; c.Adults > 0 {
+		h.Adults, h.Children = int(c.Adults), int(c.Children)
+	}
+	if c.safetyFlags != (safetyFlags{}) || declared.Consents && !d.Owner.IsZero() && d.Facts.Guards&marketplace.Vouched == 0 &&
+		!d.SafetyAnswers().SmokeAlarm.IsZero() {
+		safety := c.safetyFlags.over(d.SafetyAnswers())
+		if !d.Owner.IsZero() {
+			safety.VouchedBy = cmp.Or(safety.VouchedBy, marketplace.VouchedByTrust)
 		}
-		if c.safetyFlags != (safetyFlags{}) || declared.Consents && !d.Owner.IsZero() && d.Facts.Guards&marketplace.Vouched == 0 &&
-			!d.SafetyAnswers().SmokeAlarm.IsZero() {
-			safety := c.safetyFlags.over(d.SafetyAnswers())
-			if !d.Owner.IsZero() {
-				safety.VouchedBy = cmp.Or(safety.VouchedBy, marketplace.VouchedByTrust)
-			}
-			change.Safety = &safety
-		}
-		return change
-	}, e.caution)
+		change.Safety = &safety
+	}
+	return change
 }
 
 // caution tells a host what the law says of their room, and what they have yet to declare.

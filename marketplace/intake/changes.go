@@ -65,7 +65,9 @@ func (w watched) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 		w.row.lacks = append(w.row.lacks, packLacks(facts, &c)...)
 		w.row.unanswered = unanswered(facts, &c)
 		w.row.hidden = staysHidden(v, w.row.record, len(drafts) > 0)
-		if r, err := v.Room(w.row.record); err == nil && c.Checks != (marketplace.RoomSafety{}) {
+		if r, err := v.Room(w.row.record); err == nil && changesHouse(v, r, c.Address) {
+			w.row.lacks = append(w.row.lacks, movedHouse)
+		} else if err == nil && c.Checks != (marketplace.RoomSafety{}) {
 			w.row.compareChecks(v, r, &c)
 		}
 	}
@@ -75,12 +77,16 @@ func (w watched) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	if err != nil || len(drafts) == 0 || recordOf(drafts).IsZero() {
 		return drafts, err
 	}
+	record := recordOf(drafts)
+	if _, corrected := drafts[0].Fact.(*marketplace.HomeChanged); corrected { // the room itself may not change
+		record = w.row.record
+	}
 	if c, ok := w.Command.(marketplace.ImportRoom); ok {
-		if r, err := v.Room(recordOf(drafts)); err == nil && r.Facts.Outcode != c.Facts.Outcode {
+		if r, err := v.Room(record); err == nil && r.Facts.Outcode != c.Facts.Outcode {
 			w.row.moved = fmt.Sprintf("Room %s is already in Settle with the postcode %s, but this list shows %s.", short(c.Reference), r.Facts.Outcode, c.Facts.Outcode)
 		}
 	}
-	w.row.change = Change{Line: w.row.source.Line, Subject: recordOf(drafts)}
+	w.row.change = Change{Line: w.row.source.Line, Subject: record}
 	if c, ok := w.Command.(marketplace.ImportPerson); ok {
 		w.row.change.Name = c.Name
 	}
@@ -112,15 +118,19 @@ func recordOf(drafts []marketplace.Draft) marketplace.ID {
 	return marketplace.RecordOf(drafts[0].Subject, drafts[0].Fact)
 }
 
-// afterHome skips the drafts that add a room's home and name its owner.
+// afterHome skips the drafts that add a room's home, name its owner and say that it is another house.
 func afterHome(drafts []marketplace.Draft) []marketplace.Draft {
 	if _, home := drafts[0].Fact.(*marketplace.HomeAdded); !home {
 		return drafts
 	}
-	if _, owned := drafts[1].Fact.(*marketplace.RoomOwner); owned {
-		return drafts[2:]
+	drafts = drafts[1:]
+	if _, owned := drafts[0].Fact.(*marketplace.RoomOwner); owned {
+		drafts = drafts[1:]
 	}
-	return drafts[1:]
+	if _, moved := drafts[0].Fact.(*marketplace.HomeMoved); moved {
+		drafts = drafts[1:]
+	}
+	return drafts
 }
 
 func (c *Change) note(v marketplace.View, ref *assets.Reference, d *marketplace.Draft) error {
@@ -163,9 +173,16 @@ func (c *Change) note(v marketplace.View, ref *assets.Reference, d *marketplace.
 		}
 		c.What = appendOnce(c.What, "The photos that you chose have been added.")
 		return c.room(v, r)
+	case *marketplace.HomeChanged:
+		r, err := v.Room(c.Subject)
+		if err != nil {
+			return err
+		}
+		c.add("The address has been corrected. It is the same house, so its checks still count.")
+		return c.room(v, r)
 	case *marketplace.RoomChanged:
 		r, err := v.Room(d.Subject)
-		if err != nil {
+		if err != nil || r.ID != c.Subject { // a corrected postcode also reaches the home's other rooms
 			return err
 		}
 		c.Name = d.Private.Text[marketplace.FieldTitle]
@@ -186,7 +203,11 @@ func (c *Change) note(v marketplace.View, ref *assets.Reference, d *marketplace.
 		c.add("Travel to %s is now “%s”.", ref.SiteName(fact.Commute.Site), commute.Answer(fact.Commute).Label())
 		return c.room(v, r)
 	case *marketplace.RoomDeclared:
-		c.add("The type of home or permission to let is now recorded.")
+		if r, err := v.Room(c.Subject); err == nil && r.Declared().Consents && !fact.Declaration.Consents { // after a move
+			c.add("The permission to let was for the old address, so it has been removed.")
+		} else {
+			c.add("The type of home or permission to let is now recorded.")
+		}
 	case *marketplace.RoomOwner:
 		if r, err := v.Room(fact.Of); err == nil { // or else it is about the room's home
 			c.add("The room is now linked to a host.")

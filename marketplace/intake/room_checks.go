@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/house"
 	"settle.example/settle/marketplace/signup"
 	"settle.example/settle/marketplace/written"
 )
@@ -86,6 +87,19 @@ func (r *reader) premises(answer string) marketplace.Premises {
 		return p
 	}
 	return marketplace.PremisesUnknown
+}
+
+const movedHouse = "A room is moving to another house (%s). Its old safety check dates, permission to let and way in will be removed, " +
+	"and a complete listing will be paused. Edit the listing to enter the new ones."
+
+// changesHouse reports whether a row's address moves a room that the list can change.
+func changesHouse(v marketplace.View, r *marketplace.Room, address string) bool {
+	h, err := v.Home(r.Facts.Home)
+	if err != nil || !r.Facts.Host.IsZero() || r.Facts.OfOrganisation() {
+		return false
+	}
+	opened, _ := v.Opened(h.Last) // the command has read it already
+	return !house.Same(opened[marketplace.FieldAddress], address)
 }
 
 // compareChecks says what becomes of the safety check dates that differ from the room's.

@@ -69,3 +69,36 @@ func TestPermissionToLetCountsOnceTheHostIsLinked(t *testing.T) {
 	expect.Equal(t, room.Owner, w.member("Fay Green"))
 	expect.Equal(t, room.Facts.Guards&m.Vouched, m.Vouched)
 }
+
+func TestAListNeverGivesANewHouseTheOldOnesChecks(t *testing.T) {
+	const row = "Host,Email,Postcode,Weekly rent,Shared space,Room is furnished,Permission to let,Last gas check," +
+		"Address,Last smoke alarm test,Last carbon monoxide alarm test\nNora Field,nora@example.org,GU2 7XX,90,Yes,Yes,Yes,No gas,"
+	typed := func(w *trust, room m.ID) {
+		must(w.here.Do(t.Context(), m.GiveAddress{Rooms: []m.ID{room}, Address: "9 Beech Close, GU2 7XX"}))(w)
+	}
+	for name, c := range map[string]struct {
+		before    func(*trust, m.ID)
+		list      string
+		smoke, co m.Date
+	}{
+		"the same dates":               {nil, "9 Beech Close,2020-03-01,2020-03-02", 0, 0},
+		"the old house's last but one": {nil, "9 Beech Close,2020-01-01,2020-01-02", 0, 0},
+		"one earlier date":             {nil, "9 Beech Close,2020-02-01,2020-03-02", m.NewDate(2020, 2, 1), 0},
+		"after a typed move":           {typed, "9 Beech Close,2020-03-01,2020-04-02", 0, m.NewDate(2020, 4, 2)},
+		"only a correction":            {nil, "4 Invented Rd Guildford,2020-03-01,2020-03-02", m.NewDate(2020, 3, 1), m.NewDate(2020, 3, 2)},
+	} {
+		w := newTrust(t)
+		w.all = map[string]string{intake.AskRenew: "yes"}
+		w.bring("form", "a", row+"4 Invented Road,2020-01-01,2020-01-02")
+		w.bring("form", "a", row+"4 Invented Road,2020-03-01,2020-03-02")
+		room := w.rooms()[0].Room
+		if c.before != nil {
+			c.before(w, room)
+		}
+		for range 2 {
+			w.bring("form", "a", row+c.list)
+			d := must(w.here.RoomDetail(t.Context(), room))(w)
+			expect.Equal(t, [2]m.Date{d.SafetyAnswers().SmokeAlarm, d.SafetyAnswers().COAlarm}, [2]m.Date{c.smoke, c.co}, name)
+		}
+	}
+}

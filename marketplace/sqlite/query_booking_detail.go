@@ -3,8 +3,10 @@ package sqlite
 import (
 	"cmp"
 	"context"
+	"maps"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/house"
 	"settle.example/settle/marketplace/leaver"
 	"settle.example/settle/marketplace/visibility"
 )
@@ -123,7 +125,7 @@ func (a *asking) fillParties(ctx context.Context, d *marketplace.BookingDetail, 
 		leadsOne = leadsOne || a.actsFor(now.Facts.Org)
 	}
 	if leadsOne && !b.ConfirmedAt.IsZero() {
-		shared, err := a.merged(ctx, []marketplace.Ref{b.Consent, b.Accepted, b.WayIn})
+		shared, err := a.wayIn(ctx, b)
 		if err != nil {
 			return err
 		}
@@ -154,6 +156,20 @@ func (a *asking) fillParties(ctx context.Context, d *marketplace.BookingDetail, 
 	return nil
 }
 
+// wayIn returns the details that the guest's side was sent. The way into one house is never given with another's address.
+func (a *asking) wayIn(ctx context.Context, b *marketplace.Booking) (map[marketplace.Field]string, error) {
+	all, err := a.merged(ctx, []marketplace.Ref{b.Consent, b.Accepted})
+	if err != nil {
+		return nil, err
+	}
+	latest, err := a.s.opened(ctx, a.querier, b.WayIn)
+	if !house.Same(all[marketplace.FieldAddress], latest[marketplace.FieldAddress]) {
+		delete(all, marketplace.FieldDoorNotes)
+	}
+	maps.Copy(all, latest)
+	return all, err
+}
+
 // fillSentPhone shows a host and the guest's leads the same number: the one sent with the acceptance. If the host has
 // replaced it in their contact details since, only the leads of their own trust can read the new one.
 func (a *asking) fillSentPhone(ctx context.Context, d *marketplace.BookingDetail, r *marketplace.Room) error {
@@ -179,10 +195,9 @@ func (a *asking) fillHostSide(ctx context.Context, d *marketplace.BookingDetail,
 	}
 	d.RoomReference = sealed[marketplace.FieldReference]
 	d.HostEmail = host.Email
-	for dest, value := range map[*string]string{&d.Phone: host.Phone, &d.DoorNotes: sealed[marketplace.FieldDoorNotes]} {
-		if value != "" {
-			*dest = value
-		}
+	d.Phone = cmp.Or(host.Phone, d.Phone)
+	if notes, known := sealed[marketplace.FieldDoorNotes]; known { // a move leaves them empty
+		d.DoorNotes = notes
 	}
 	address, err := a.addressOf(ctx, r.Facts.Home)
 	if address != "" {

@@ -3,13 +3,16 @@ package listroom
 import (
 	"cmp"
 	"strings"
+	"time"
 
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/roomoffer"
 )
 
 // safetyStep asks all that a room needs before its first guest. A sign-up form has the same questions.
@@ -20,6 +23,7 @@ type safetyStep struct {
 	vouched                              *xwidget.TextField
 	noGas, noBurner, furnished, consents *xwidget.CheckBox
 	gas, smoke, co, wiring               *xwidget.DateField
+	share                                *xwidget.CheckBox // the new dates, with the other rooms in the house
 
 	fVouched, fGas, fSmoke, fCO, fWiring, fFurnished, fConsents *xwidget.Field
 }
@@ -39,6 +43,11 @@ func newSafetyStep(s *screen) *safetyStep {
 		noBurner:  xwidget.NewCheckBox("There is no fuel-burning boiler, stove or fire in any living space", changed),
 		furnished: xwidget.NewCheckBox("It has a bed, a lamp and somewhere to keep clothes", nil),
 		consents:  xwidget.NewCheckBox("Any lender, freeholder or landlord has agreed, and the insurer has been told", nil),
+	}
+	f.share = xwidget.NewCheckBox("", nil)
+	f.share.Checked = true
+	for _, date := range []*xwidget.DateField{f.gas, f.smoke, f.co, f.wiring} {
+		date.OnDate = func(time.Time) { s.arrange() }
 	}
 	f.fSmoke = xwidget.NewField("Last smoke alarm test", "", f.smoke)
 	if f.isUnreadable() {
@@ -61,7 +70,7 @@ func (f *safetyStep) isUnreadable() bool {
 func (f *safetyStep) content() fyne.CanvasObject {
 	p := f.premises
 	return xwidget.VBox(look.Space16, p.fWhich, p.fSince, p.fLodgers, p.law, p.fShared, f.fSmoke, f.fGas, f.noGas, f.fCO, f.noBurner, f.fWiring,
-		f.fFurnished, f.fConsents, f.fVouched, p.fHalved)
+		f.share, f.fFurnished, f.fConsents, f.fVouched, p.fHalved)
 }
 
 func (f *safetyStep) fields() []*xwidget.Field {
@@ -120,6 +129,23 @@ func (f *safetyStep) arrange(a *answers) {
 	f.fVouched.Hidden = !f.asksColleague(a)
 	f.fGas.Hidden, f.fCO.Hidden, f.fConsents.Hidden = a.NoGas, a.NoBurner, !inHome
 	f.fWiring.Hidden = a.Wiring.IsZero() && (!a.needsReport() || inHome && a.Shared == marketplace.SharedUnknown)
+	_, titles := f.otherRooms(a)
+	f.share.Label, f.share.Hidden = "Also use these dates for "+listing.And(titles)+", at the same address", len(titles) == 0
+	f.share.Refresh()
+}
+
+// otherRooms returns the changes that would give newly entered dates to the other rooms in the house, and their titles.
+func (f *safetyStep) otherRooms(a *answers) (changes []marketplace.Command, titles []string) {
+	was := &f.s.was
+	if a.safety() == was.safety() || a.Home != was.Home || a.Address != was.Address {
+		return nil, nil
+	}
+	for i := range f.s.others {
+		if change, ok := roomoffer.ShareChecks(a.safety(), &f.s.others[i]); ok {
+			changes, titles = append(changes, change), append(titles, "“"+f.s.others[i].Title+"”")
+		}
+	}
+	return changes, titles
 }
 
 func (f *safetyStep) check(a *answers, how validation) {

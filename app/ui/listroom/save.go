@@ -98,6 +98,10 @@ func (s *screen) store(live bool) {
 			if s.listedForMe() {
 				all = slices.Insert(all, 0, marketplace.Command(roomoffer.Claim{Room: s.room.ID}))
 			}
+			if checks := s.steps[stepSafety].(*safetyStep); checks.share.Checked {
+				shared, _ := checks.otherRooms(&a)
+				all = append(all, shared...)
+			}
 			s.change(all, a, live)
 		}
 	})

@@ -91,7 +91,8 @@ func (s *screen) Content() fyne.CanvasObject {
 
 // pageData is all that the page reads before it begins.
 type pageData struct {
-	room   *marketplace.RoomDetail // nil for a new one
+	room   *marketplace.RoomDetail  // nil for a new one
+	others []marketplace.RoomDetail // in the same house
 	homes  []marketplace.HomeRow
 	orgs   []marketplace.OrgRow
 	hosts  []listing.Host
@@ -139,6 +140,11 @@ func (s *screen) get(ctx context.Context) (pageData, error) {
 			return k, err
 		}
 		k.room = &d
+	}
+	if rooms, ok := s.data.(roomoffer.Rooms); ok && k.room != nil {
+		if k.others, err = roomoffer.SameHouse(ctx, rooms, k.room); err != nil {
+			return k, err
+		}
 	}
 	policies, err := s.data.CapPolicies(ctx)
 	if err != nil {

@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/house"
 	"settle.example/settle/marketplace/internal/notelines"
 	"settle.example/settle/marketplace/written"
 )
@@ -75,7 +76,8 @@ func (r *Row) Room(id marketplace.ID, c *marketplace.ImportRoom, hasMaximum bool
 		return stored, err
 	}
 	history, t, words := standing(r.m, history, refOf), trail{}, roomWordsOf(text, &room.Facts)
-	if stored.Address, err = r.readAddresses(t, history); err != nil {
+	var moved marketplace.Clock
+	if stored.Address, moved, err = r.readAddresses(t, history); err != nil {
 		return stored, err
 	}
 	for _, e := range history {
@@ -91,6 +93,14 @@ func (r *Row) Room(id marketplace.ID, c *marketplace.ImportRoom, hasMaximum bool
 	r.keep(t, &address, &roomAddress{stored.Address})
 	r.keep(t, &c.Words, words)
 	c.Week, c.Address, stored.Title = rent.Week, address.Address, words.Title
+	if !house.Same(stored.Address, c.Address) {
+		moved = math.MaxInt64
+	}
+	if !room.Facts.OfOrganisation() {
+		if err := r.dropOldChecks(&c.Checks, history, moved); err != nil {
+			return stored, err
+		}
+	}
 	c.DoubtsBathroom = c.DoubtsBathroom && r.madePrivate(t["Bathroom"], &room.Facts)
 	c.Words.Title = cmp.Or(c.Words.Title, words.Title)
 	c.Words.Description = r.prose(t["Description"], c.Words.Description, words.Description, "description", marketplace.MaxProse)
@@ -109,6 +119,29 @@ func (r *Row) Room(id marketplace.ID, c *marketplace.ImportRoom, hasMaximum bool
 	r.keep(t, &contact, &roomContact{opened[marketplace.FieldEmail], opened[marketplace.FieldPhone]})
 	c.Email, c.Phone = contact.Email, contact.Phone
 	return stored, err
+}
+
+// dropOldChecks removes the dates that the room had before it moved house, because a list goes on repeating them.
+func (r *Row) dropOldChecks(s *marketplace.RoomSafety, history []*marketplace.Entry, moved marketplace.Clock) error {
+	dates := map[marketplace.Field]*marketplace.Date{
+		marketplace.FieldGasSafety: &s.Gas, marketplace.FieldElectrical: &s.Electrical,
+		marketplace.FieldSmokeAlarm: &s.SmokeAlarm, marketplace.FieldCOAlarm: &s.COAlarm,
+	}
+	for _, e := range history {
+		if e.Clock >= moved || listedFacts(e) == nil {
+			continue
+		}
+		opened, err := r.v.Opened(e.Ref)
+		if err != nil {
+			return err
+		}
+		for field, date := range dates {
+			if !date.IsZero() && opened[field] == date.String() {
+				*date = 0
+			}
+		}
+	}
+	return nil
 }
 
 // madePrivate reports whether a room's bathroom is private only because the row's list was read that way.
@@ -220,9 +253,9 @@ func keepBits[S ~uint16 | ~uint32](r *Row, t trail, cell string, known, row, cur
 	return known
 }
 
-// readAddresses adds a room's addresses to the trail, and returns the last. A room gets a new address by moving to
-// another home, or when that of its home is changed.
-func (r *Row) readAddresses(t trail, history []*marketplace.Entry) (address string, _ error) {
+// readAddresses adds a room's addresses to the trail, and returns the last, and when it last moved house. A room gets a new
+// address by moving to another home, or when that of its home is changed.
+func (r *Row) readAddresses(t trail, history []*marketplace.Entry) (address string, moved marketplace.Clock, _ error) {
 	all, homes := slices.Clone(history), map[marketplace.ID]string{}
 	for _, e := range history {
 		f := listedFacts(e)
@@ -232,7 +265,7 @@ func (r *Row) readAddresses(t trail, history []*marketplace.Entry) (address stri
 		if _, read := homes[f.Home]; !read {
 			more, err := r.history(f.Home)
 			if err != nil {
-				return "", err
+				return "", 0, err
 			}
 			all, homes[f.Home] = append(all, more...), ""
 		}
@@ -245,16 +278,19 @@ func (r *Row) readAddresses(t trail, history []*marketplace.Entry) (address stri
 		} else if _, ofHome := homes[e.Subject]; ofHome {
 			opened, err := r.v.Opened(e.Ref)
 			if err != nil {
-				return "", err
+				return "", 0, err
 			}
 			homes[e.Subject] = cmp.Or(opened[marketplace.FieldAddress], homes[e.Subject])
 		}
 		if address != homes[home] {
+			if !house.Same(address, homes[home]) {
+				moved = e.Clock
+			}
 			address = homes[home]
 			t.add(e.Ref, &roomAddress{address})
 		}
 	}
-	return address, nil
+	return address, moved, nil
 }
 
 // withoutReopened returns the ranges without the nights that were blocked and that someone has made available again.

@@ -1,0 +1,53 @@
+package roomoffer
+
+import (
+	"context"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/house"
+)
+
+// Rooms is a store that can list a host's rooms.
+type Rooms interface {
+	WithView(ctx context.Context, read func(marketplace.View) error) error
+	RoomDetail(ctx context.Context, id marketplace.ID) (marketplace.RoomDetail, error)
+}
+
+// SameHouse returns the host's other rooms at a room's address, as far as the user may change them.
+func SameHouse(ctx context.Context, src Rooms, d *marketplace.RoomDetail) (others []marketplace.RoomDetail, _ error) {
+	var ids []marketplace.ID
+	err := src.WithView(ctx, func(v marketplace.View) (err error) {
+		if index, ok := marketplace.HelpIndexOf(v).(marketplace.MemberIndex); ok && !d.HostPerson().IsZero() {
+			ids, err = index.RoomsOf(d.HostPerson())
+		}
+		return err
+	})
+	for _, id := range ids {
+		if id == d.ID {
+			continue
+		}
+		other, err := src.RoomDetail(ctx, id)
+		if err != nil {
+			return nil, err
+		}
+		together := d.Address != "" && other.Address != "" && house.Same(d.Address, other.Address)
+		if together && other.Mine && other.State != marketplace.RoomRetired {
+			others = append(others, other)
+		}
+	}
+	return others, err
+}
+
+// ShareChecks returns the change that gives a room the later dates of another in its house. It reports false if there are none,
+// or if the room has dates that this computer cannot read.
+func ShareChecks(from marketplace.RoomSafety, to *marketplace.RoomDetail) (marketplace.ChangeRoom, bool) {
+	was := to.SafetyAnswers()
+	is := was
+	is.Gas, is.Electrical = max(was.Gas, from.Gas), max(was.Electrical, from.Electrical)
+	is.SmokeAlarm, is.COAlarm = max(was.SmokeAlarm, from.SmokeAlarm), max(was.COAlarm, from.COAlarm)
+	later, hidden := is != was, !to.Facts.Lacks().SafetyDates && was.SmokeAlarm.IsZero()
+	is.NoGas = is.Gas.IsZero() && (was.NoGas || from.NoGas)
+	is.NoBurner = is.COAlarm.IsZero() && (was.NoBurner || !from.NeedsCOAlarm())
+	is.Burner = !is.NoBurner
+	return marketplace.ChangeRoom{Room: to.ID, Facts: to.Facts, Safety: &is, Was: to}, later && !hidden
+}

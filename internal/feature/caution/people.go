@@ -122,5 +122,8 @@ func (c *checker) warnAbout(people []marketplace.ID, rooms ...marketplace.ID) er
 	w, err := About(c, OfChoice(people, rooms...))
 	c.add(Acknowledge, Warnings{Open: w.Open}.Sentences()...)
 	c.found = append(c.found, Warnings{Notes: w.Notes}.List()...)
-	return err
+	hosts, hostsErr := safety.CheckAwaitedHosts(c, rooms)
+	c.add(CheckFirst, hosts.Alike...)
+	c.add(Read, hosts.Unchecked)
+	return errors.Join(err, hostsErr)
 }

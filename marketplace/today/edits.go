@@ -3,6 +3,7 @@ package today
 import (
 	"cmp"
 	"fmt"
+	"strings"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/taskrows"
@@ -33,6 +34,10 @@ func (r *reader) replacedText(e taskrows.Edit) text {
 	if e.By == r.me.Person {
 		title, kept = fmt.Sprintf("You changed %s on 2 different computers", record), "The later change was kept."
 	}
-	return text{title: title, detail: sentences("The 2 computers were not connected to each other at the time.", kept,
+	t := text{title: title, detail: sentences("The 2 computers were not connected to each other at the time.", kept,
 		"Check that these details are correct: "+e.Fields+".")}
+	if len(e.LostNeeds) > 0 {
+		t.detail += " These needs were replaced: “" + strings.Join(e.LostNeeds, "”, “") + "”. If they still apply, edit the guest’s details to add them."
+	}
+	return t
 }

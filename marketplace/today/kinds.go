@@ -15,6 +15,7 @@ type urgency uint8
 
 const (
 	danger       urgency = iota + 1 // not in the table: a safety incident that nobody is dealing with
+	safetyMove                      // a guest is with a host who is stopped
 	emergency                       // always for today
 	atRisk                          // not in the table: an urgent task that may be about someone's safety
 	noBedTonight                    // not in the table: someone who lands tonight has no bed, or has lost tonight's bed
@@ -118,7 +119,7 @@ const taskLanding marketplace.TaskKind = "arrives_today"
 var kinds = map[marketplace.TaskKind]Kind{
 	taskIncident: kind(setback, TopicIncident, "View incident",
 		"incident needs your attention", "incidents need your attention"),
-	taskMoveGuest: kind(emergency, TopicBooking, "View booking",
+	taskMoveGuest: kind(safetyMove, TopicBooking, "View booking",
 		"guest needs another room", "guests need another room"),
 	taskReplaceVolunteer: kind(emergency, TopicArrival, "View arrival",
 		"person needs another volunteer", "people need another volunteer"),

@@ -46,3 +46,21 @@ func TestAGuestWhoHasArrivedIsMovedToTheConfirmedRoom(t *testing.T) {
 		{Label: "Record move", Do: marketplace.MoveBooking{Booking: old.ID, To: next}, Open: true},
 	})
 }
+
+func TestASafetyMoveComesBeforeNewContacts(t *testing.T) {
+	l := newLead()
+	ada := l.lands("Ada", at(-5, 12))
+	stay := &marketplace.Booking{ID: marketplace.ID{8}, ArrivedOn: at(-5, 12).Date()}
+	stay.Facts.GuestOrg = "RXX"
+	tonight := marketplace.Range{From: friday, To: friday + 1}
+	l.rows.Safety.Displaced = []safety.Displaced{{Org: "RXX", Guests: []marketplace.ID{ada.Arrival}, Booking: stay, Room: &marketplace.Room{}, Nights: tonight}}
+	l.rows.Rehousing = map[marketplace.ID]taskrows.Rehousing{stay.ID: {Confirmed: marketplace.ID{9}}}
+	for _, name := range []string{"Bea", "Cy", "Dev", "Eve"} {
+		l.rows.Safety.Vacancies = append(l.rows.Safety.Vacancies, marketplace.NameTeam{Arrival: l.lands(name, at(30, 12)).Arrival})
+	}
+	expect.Equal(t, today.AgendaOf(nameless{l}, &l.rows, today.Query{Summary: true}).First[0].Kind, "move_guest")
+}
+
+type nameless struct{ *lead }
+
+func (nameless) ArrivalName(marketplace.ID) string { return "A guest" }

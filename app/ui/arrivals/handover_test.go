@@ -169,3 +169,16 @@ func TestAGuestIsNotHandedToAHostWhoWasReported(t *testing.T) {
 	w.Do(w.office, safety.Report{Booking: stay, Kind: safety.Kinds()[0], Text: "She shouted at Ada"})
 	expect.Equal(t, isOffered(), false)
 }
+
+func TestOneLeadsListStartsWithTheLeadsRole(t *testing.T) {
+	w := newWorld(t)
+	helen := w.addLead("Helen Ward", "RA2")
+	w.add(helen, "Soon", 3)
+	for route, want := range map[string]m.TeamRole{"": m.TeamPastoral, "lead=" + helen.Person.String(): m.TeamLead} {
+		desk := w.open(helen, route)
+		selectAll(desk)
+		uitest.Find(desk.Page(), func(b *xwidget.Button) bool { return strings.HasPrefix(b.Text, "Assign team") }).Tapped(nil)
+		role := uitest.All[*xwidget.Select](desk.Dialogs[0].Content)[0]
+		expect.Equal(t, role.Options[role.Selected].Label, want.Label())
+	}
+}

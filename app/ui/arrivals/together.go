@@ -103,6 +103,9 @@ func (s *screen) nameTeam(people []*roster.Person) {
 	}
 	role := xwidget.NewSelect("", roles, nil)
 	role.Selected = 0
+	if !s.route.GetID("lead").IsZero() { // one lead's guests are usually being handed over
+		role.Selected = slices.Index(teamRoles, marketplace.TeamLead)
+	}
 	memberField := xwidget.NewField("Colleague who uses Settle", "You can only choose someone who can take this role for everyone you selected.", member)
 	role.OnChanged = func(xwidget.Option) { s.offerColleagues(member, teamRoles[role.Selected], people) }
 	outsiderField := xwidget.NewField("Or enter the name of someone who does not use Settle", "", outsider)
@@ -130,7 +133,7 @@ func (s *screen) nameTeam(people []*roster.Person) {
 			})
 		},
 	}.Show(s.desk)
-	role.OnChanged(roles[0])
+	role.OnChanged(roles[role.Selected])
 }
 
 func (s *screen) offerColleagues(member *xwidget.Select, role marketplace.TeamRole, people []*roster.Person) {

@@ -250,8 +250,9 @@ func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "Backups", Body: "You can make a backup while Settle is open. The backup does not contain this " +
 			"computer's keys, so personal details stay encrypted."},
-		{Heading: "If this computer is lost", Body: "Start Settle on another computer and select “Restore a backup”. " +
-			"You will need the recovery file."},
+		{Heading: "If this computer is lost", Body: "Ask your Settle registrar (who manages access) to remove it straight away, " +
+			"so that it gets no more personal details. They can then invite your new computer. If there is no other registrar, " +
+			"start Settle on another computer and select “Restore a backup”. You will need the recovery file."},
 		{Heading: "This computer's key", Body: "The key is kept in your account's password store, if the computer has one. " +
 			"You can also set a passphrase to enter when Settle starts. " +
 			"This protects the key from other people who use the same account."},

@@ -54,6 +54,10 @@ func ruleFor(command marketplace.Command) rule {
 		return func(c *checker, _ []marketplace.Draft) error { return c.assigning(command.Owner) }
 	case diary.HandOver:
 		return func(c *checker, _ []marketplace.Draft) error { return c.assigning(command.Owner) }
+	case marketplace.NameTeam:
+		if command.Role == marketplace.TeamLead {
+			return func(c *checker, _ []marketplace.Draft) error { return c.handingOver(command) }
+		}
 	case marketplace.BookOwnRoom:
 		return (*checker).bookingAtOnce
 	case marketplace.BookByPhone:

@@ -285,6 +285,8 @@ type Home struct {
 type Edit struct {
 	Arrival, Room, Offer, By marketplace.ID
 	Title, Fields            string
+	At                       marketplace.Instant
+	LostNeeds                []string // what the user wrote of a guest's needs, and the record no longer says
 }
 
 // Landing is when an arrival lands.

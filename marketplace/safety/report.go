@@ -316,7 +316,8 @@ type Briefing struct {
 	Warning   string // if no coordinator, or nobody at all, can read it
 	Stops     string // what a safety incident does, if it would stop placements
 
-	AsksAtRisk bool // it is on a guest's own record, so it can have [Report.AtRisk]
+	AsksAtRisk bool           // it is on a guest's own record, so it can have [Report.AtRisk]
+	Guest      marketplace.ID // if it involves only one
 }
 
 // BriefingFor describes a report before its type and text are known.
@@ -327,6 +328,9 @@ func BriefingFor(v marketplace.View, c Report) (Briefing, error) {
 			return Briefing{}, err
 		}
 		b := Briefing{Emergency: d.emergency(m.org), AsksAtRisk: m.isOnGuestsRecord()}
+		if len(m.guests) == 1 {
+			b.Guest = m.guests[0]
+		}
 		m.content(c.Kind, "") // names the room
 		b.About, _ = d.describeMatter(&m)
 		readers := "the coordinators and the recruitment leads"

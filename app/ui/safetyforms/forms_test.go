@@ -145,3 +145,14 @@ func TestAReportOnAGuestAsksWhetherSheIsAtRisk(t *testing.T) {
 		expect.Equal(t, read(t, s.lead, safety.Incidents)[0].AtRisk, answer == "yes")
 	}
 }
+
+func TestAGuestWithABookingCanBeAtRiskElsewhere(t *testing.T) {
+	s := newStay(t)
+	safetyforms.Report(s, s.lead, safety.Report{Booking: s.booking, Kind: safety.KindSafety, Text: "A man at her hotel."}, nil)
+	about := input[*xwidget.RadioGroup](s, 0)
+	about.OnChanged(about.Options[2])
+	uitest.Lacks(t, s.dialog().Content, "stops all placements")
+	s.submit()
+	expect.Equal(t, read(t, s.lead, safety.Incidents)[0].AtRisk, true)
+	expect.Len(t, read(t, s.lead, safety.Stops), 0)
+}

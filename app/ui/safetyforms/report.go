@@ -80,7 +80,11 @@ func reportForm(c safety.Report, b briefings, isStaff bool) ui.ActForm {
 	atRisk := xwidget.NewRadioGroup([]xwidget.Option{{Value: "yes", Label: "Yes"}, {Value: "no", Label: "No, or I am not sure"}}, nil)
 	atRiskField := xwidget.NewField("Is "+b.host.About+" the person at risk?",
 		"Unless you select Yes, Settle warns leads before they place this guest.", atRisk)
+	aboutStranger := false
 	f.Command = func() marketplace.Command {
+		if aboutStranger {
+			return safety.Report{Person: b.guest.Guest, AtRisk: true, Kind: safety.Kind(kind.Value()), Text: text.Text()}
+		}
 		if b.host.AsksAtRisk && atRisk.Value() == "" {
 			atRiskField.SetError("Select whether they are the person at risk.")
 		}
@@ -94,8 +98,8 @@ func reportForm(c safety.Report, b briefings, isStaff bool) ui.ActForm {
 	if !c.Person.IsZero() {
 		f.Title += " involving " + b.host.About
 	} else if !b.own() {
-		f.Content = append(f.Content, aboutField(c, b, func(guest bool) {
-			c.AboutGuest = guest
+		f.Content = append(f.Content, aboutField(c, b, func(about string) {
+			c.AboutGuest, aboutStranger = about != marketplace.SideHost.String(), about == someoneElse
 			brief()
 			content.Refresh()
 		}))
@@ -107,15 +111,20 @@ func reportForm(c safety.Report, b briefings, isStaff bool) ui.ActForm {
 	return f
 }
 
-func aboutField(c safety.Report, b briefings, changed func(guest bool)) *xwidget.Field {
+// someoneElse files the report on the guest's own record, because she may be at risk somewhere other than this home.
+const someoneElse = "other"
+
+func aboutField(c safety.Report, b briefings, changed func(about string)) *xwidget.Field {
 	host, guest := marketplace.SideHost.String(), marketplace.SideGuest.String()
 	role := "The host or room: "
 	if !c.Pairing.IsZero() {
 		role = "The volunteer: "
 	}
-	about := xwidget.NewRadioGroup([]xwidget.Option{
-		{Value: host, Label: role + b.host.About}, {Value: guest, Label: "The guest: " + b.guest.About},
-	}, func(o xwidget.Option) { changed(o.Value == guest) })
+	options := []xwidget.Option{{Value: host, Label: role + b.host.About}, {Value: guest, Label: "The guest: " + b.guest.About}}
+	if !b.guest.Guest.IsZero() {
+		options = append(options, xwidget.Option{Value: someoneElse, Label: "Someone else, and the guest is at risk"})
+	}
+	about := xwidget.NewRadioGroup(options, func(o xwidget.Option) { changed(o.Value) })
 	if about.SetValue(host); c.AboutGuest {
 		about.SetValue(guest)
 	}

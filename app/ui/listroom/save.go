@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/roomoffer"
 	"settle.example/settle/marketplace/safety"
@@ -98,11 +99,12 @@ func (s *screen) store(live bool) {
 			if s.listedForMe() {
 				all = slices.Insert(all, 0, marketplace.Command(roomoffer.Claim{Room: s.room.ID}))
 			}
+			var shared []marketplace.Command
+			s.sharedWith = nil
 			if checks := s.steps[stepSafety].(*safetyStep); checks.share.Checked {
-				shared, _ := checks.otherRooms(&a)
-				all = append(all, shared...)
+				shared, s.sharedWith = checks.otherRooms(&a)
 			}
-			s.change(all, a, live)
+			s.change(append(all, shared...), a, live)
 		}
 	})
 }
@@ -182,6 +184,9 @@ func (s *screen) change(all []marketplace.Command, a answers, live bool) {
 		}
 		if live {
 			toast = s.desk.Sharing().WithDelay("The listing for “" + a.Title + "” is live. Recruitment leads can now request the room.")
+		}
+		if len(s.sharedWith) > 0 {
+			toast += " The dates have also been saved for " + listing.And(s.sharedWith) + "."
 		}
 	}
 	s.desk.Try(all[0], toast, func(marketplace.Receipt) {

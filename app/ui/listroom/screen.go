@@ -41,6 +41,8 @@ type screen struct {
 	saving bool
 	saved  bool
 
+	sharedWith []string // the other rooms that this save gives its dates to
+
 	read, keep ui.Latest
 	capRead    ui.Latest
 

@@ -66,6 +66,8 @@ func (f *roomFold) applyLifecycle(e *Entry) (outcome Outcome, why string, mine b
 		outcome, why = f.act(e, fact.Booking, SideNone, func(b *Booking, a Actor) string { return f.seeRightToRent(e, b, a, fact) })
 	case *RightToRentChecked:
 		outcome, why = f.act(e, fact.Booking, SideNone, func(b *Booking, a Actor) string { return f.checkRightToRent(e, b, a, fact) })
+	case *RightToRentMisfiled:
+		outcome, why = f.act(e, fact.Booking, SideNone, func(b *Booking, a Actor) string { return b.withdrawCheck(e, a, fact) })
 	case *StayNoted:
 		if fact.Booking.IsZero() {
 			return Applied, "", false

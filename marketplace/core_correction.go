@@ -69,6 +69,8 @@ type Corrections struct {
 	Removed      bool    // the latest correction said that the stay never happened
 	NightsAt     Instant // when a lead last corrected the nights slept without the host
 
+	CheckMisfiled bool // a right to rent check has been withdrawn, which older versions cannot see
+
 	step      Step  // the latest, which is news to the other side
 	plainWeek Pence // the rent that a [ChangeProposed] is judged against; zero if that is Booking.Week
 }

@@ -376,6 +376,7 @@ var kinds = func() map[string]kind {
 	add(of[KeeperChanged](AggregateRoom, false))
 	add(of[RightToRentSeen](AggregateRoom, false))
 	add(of[RightToRentChecked](AggregateRoom, false))
+	add(of[RightToRentMisfiled](AggregateRoom, false))
 	add(of[StayNoted](AggregateRoom, false))
 	add(of[GuestLeft](AggregateRoom, false))
 	add(of[StayUndone](AggregateRoom, false))

@@ -316,6 +316,7 @@ var bookingRefusals = refusals{
 		c := m.SetRetention{Org: "RA2", Days: 90}
 		s.no(s.host, c).may(s.Founder, c)
 	},
+	"nothing to mark as a mistake": func(s *refusal) { s.no(s.host, m.MisfileRightToRent{Booking: s.booking}).final() },
 	"already has 20 recorded checks": func(s *refusal) {
 		c := m.RecordRightToRent{Booking: s.booking}
 		s.AdvanceTo(s.dates.From)

@@ -93,7 +93,7 @@ var roomFacts = []marketplace.Fact{
 	&marketplace.ChangeAnswered{}, &marketplace.KeeperChanged{}, &marketplace.RightToRentSeen{}, &marketplace.RightToRentChecked{}, &marketplace.RoomDeclared{}, &marketplace.HomeAdded{},
 	&marketplace.KeeperHanded{}, &marketplace.KeeperTaken{}, &marketplace.KeeperCovered{},
 	&marketplace.KeeperBegan{}, &marketplace.KeeperAdopted{}, &marketplace.BookingConflicted{},
-	&marketplace.RoomRules{}, &marketplace.BookingWayIn{}, &marketplace.RoomOffered{},
+	&marketplace.RoomRules{}, &marketplace.BookingWayIn{}, &marketplace.RoomOffered{}, &marketplace.RightToRentMisfiled{},
 }
 
 // FuzzFoldRoom folds hostile entries after those of a real room. Nothing may panic, no two guests may hold one night,

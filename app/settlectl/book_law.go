@@ -20,11 +20,18 @@ type bookCheckedCmd struct {
 	Adult     int              `placeholder:"N" help:"Which adult was checked, such as 1 for the first adult on the booking. Default: the next adult who needs a check."`
 	Unlimited bool             `xor:"end" help:"Record that this adult has an unlimited right to rent."`
 	Until     marketplace.Date `xor:"end" placeholder:"DATE" help:"The last day of their permission to stay in the UK. Settle encrypts this date and uses it to work out when the follow-up check is due."`
+	Misfiled  bool             `xor:"by,end" help:"Mark the latest check as a mistake, instead of recording one. If more than one adult has a check, use this with --adult."`
 }
 
 // Run records it.
 func (c *bookCheckedCmd) Run(e *env) error {
+	if c.Misfiled && !c.On.IsZero() {
+		return usageError{errors.New("--misfiled always takes the latest check, so leave out --on")}
+	}
 	return c.check(e, func(id marketplace.ID) marketplace.Command {
+		if c.Misfiled {
+			return marketplace.MisfileRightToRent{Booking: id, Adult: c.Adult}
+		}
 		return marketplace.RecordRightToRent{Booking: id, On: c.On, ByHost: c.ByHost, ByAgent: c.ByAgent, Adult: c.Adult, Unlimited: c.Unlimited, Until: c.Until}
 	})
 }

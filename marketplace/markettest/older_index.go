@@ -59,3 +59,14 @@ func (x helpIndex) Repriced() (hosts []marketplace.ID, _ error) {
 	}
 	return hosts, nil
 }
+
+func (x helpIndex) CheckMisfiled() (hosts []marketplace.ID, _ error) {
+	for _, r := range x.r.rooms {
+		for _, b := range r.Bookings {
+			if b.Corrected.CheckMisfiled && b.OldestCheck().IsZero() {
+				hosts = append(hosts, r.HostPerson())
+			}
+		}
+	}
+	return hosts, nil
+}

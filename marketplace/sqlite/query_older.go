@@ -41,6 +41,12 @@ func (x helpIndex) Repriced() ([]marketplace.ID, error) {
 	return x.a.ids(x.ctx, "SELECT ifnull(host, owner) FROM booking WHERE repriced")
 }
 
+// CheckMisfiled implements [older.Index].
+func (x helpIndex) CheckMisfiled() ([]marketplace.ID, error) {
+	return x.a.ids(x.ctx, `SELECT ifnull(host, owner) FROM booking INDEXED BY booking_misfiled
+		WHERE rtr_misfiled AND ends > ? AND rtr_on = 0`, x.a.today)
+}
+
 func (a *asking) readOlder(ctx context.Context, rows *taskrows.Rows) (err error) {
 	if a.me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
 		rows.Older, err = older.Now(trialView{ctx, a})

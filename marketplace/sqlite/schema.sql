@@ -204,6 +204,7 @@ CREATE TABLE booking (
     rent_at     INTEGER NOT NULL, -- when a new rent took effect
     site        TEXT    NOT NULL DEFAULT '', -- the first guest's workplace, when a lead chose the room
     repriced    INTEGER NOT NULL, -- see Corrections
+    rtr_misfiled INTEGER NOT NULL, -- likewise
     corrected_at INTEGER NOT NULL, -- see Corrections.NightsAt
     reinstated_until INTEGER NOT NULL, -- see Room.ReinstatedUntil
     room_changed INTEGER NOT NULL, -- its size or features, since a lead chose it
@@ -241,6 +242,7 @@ CREATE INDEX booking_unsafe ON booking (ended_at) WHERE reason = {reason: safety
 CREATE INDEX booking_calendar ON booking (ends) WHERE calendar_at > 0;
 CREATE INDEX booking_disputed ON booking (arrived_on) WHERE disputed;
 CREATE INDEX booking_repriced ON booking (host, owner) WHERE repriced;
+CREATE INDEX booking_misfiled ON booking (ends) WHERE rtr_misfiled;
 CREATE INDEX booking_varied ON booking (varied_at) WHERE varied_at > 0;
 CREATE INDEX booking_news ON booking (news_at) WHERE news_at > 0;
 

@@ -211,6 +211,15 @@ var stayDraws = []commandDraw{
 	draw(func(s *scene) m.RecordRightToRent {
 		return m.RecordRightToRent{Booking: s.aStay().ID, On: s.today(), ByHost: true, Unlimited: true}
 	}),
+	draw(func(s *scene) m.MisfileRightToRent {
+		stay := s.aStay().ID
+		for _, b := range s.stays() { // few stays have a check
+			if len(b.Checks) > 0 {
+				stay = b.ID
+			}
+		}
+		return m.MisfileRightToRent{Booking: stay, Adult: 1}
+	}),
 	draw(func(s *scene) m.CountAdults { return m.CountAdults{Booking: s.aStay().ID, Adults: 2} }),
 	draw(func(s *scene) payment.Set {
 		if s.chance(35) {

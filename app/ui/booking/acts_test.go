@@ -288,3 +288,17 @@ func TestAHostReadsTheNoteAndNoAdviceForLeads(t *testing.T) {
 		expect.Lacks(t, uitest.Said(uitest.Unfold(d.Page())), "another room")
 	}
 }
+
+func TestOnlyARecordedCheckCanBeMarkedAsAMistake(t *testing.T) {
+	f := confirmed(marketplace.SideGuest, december.From)
+	_, page := open(t, f)
+	uitest.Lacks(t, page, "Mark a check as a mistake")
+
+	f.detail.Fold.Checks = []marketplace.RentCheck{{Adult: 1, On: date(2026, 11, 20)}}
+	d, _ := open(t, f)
+	uitest.Unfold(d.Page())
+	uitest.Press(t, d, "Mark a check as a mistake")
+	uitest.Wants(t, dialog(t, d, "Mark a right to rent check as a mistake").Content, "on 20 November 2026")
+	say(t, d, "Mark as a mistake")
+	expect.Equal[any](t, last(t, d), marketplace.MisfileRightToRent{Booking: id(9), Adult: 1})
+}

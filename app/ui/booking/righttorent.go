@@ -58,12 +58,20 @@ func (s *screen) checks(check marketplace.RightToRent) fyne.CanvasObject {
 			parts.Add(xwidget.NewText(xwidget.Strong, note))
 		}
 	}
+	buttons := xwidget.Flow(look.Space8)
 	if s.can(marketplace.ActRTR) && check.Needed {
 		label := "Record a check"
 		if check.Seen {
 			label = "Record another check"
 		}
-		parts.Add(xwidget.Flow(look.Space8, compact(label, s.recordCheck), compact("Add other adults", s.adults)))
+		buttons.Add(compact(label, s.recordCheck))
+		buttons.Add(compact("Add other adults", s.adults))
+	}
+	if host, guest := s.sides(); (host || guest) && len(b.Checks)+len(b.RightToRent) > 0 {
+		buttons.Add(compact("Mark a check as a mistake", s.misfileCheck))
+	}
+	if len(buttons.Objects) > 0 {
+		parts.Add(buttons)
 	}
 	if st == marketplace.StateAccepted && check.Needed && !s.isOnlooker() {
 		parts.Add(paragraph("You can record the check here once the booking is confirmed."))

@@ -23,6 +23,7 @@ const (
 	Notes
 	PayeePayments
 	OwnTerms
+	MisfiledChecks
 )
 
 // features has a row for each Feature. All of them concern every lead and coordinator.
@@ -74,6 +75,10 @@ var features = [...]struct {
 		level: release7, use: paidSeparately,
 		harm: "only shows whether a whole month’s rent was paid, so it can show an unpaid host as paid, or a paid host as unpaid.",
 	},
+	MisfiledChecks: {
+		level: release12, use: checksMisfiled,
+		harm: "still shows a right to rent check that was marked as a mistake, and does not ask for a new one.",
+	},
 }
 
 type records struct {
@@ -119,6 +124,11 @@ func renamed(r records) (found use, _ error) {
 
 func repriced(r records) (use, error) {
 	hosts, err := r.Repriced()
+	return use{inUse: len(hosts) > 0, people: hosts}, err
+}
+
+func checksMisfiled(r records) (use, error) {
+	hosts, err := r.CheckMisfiled()
 	return use{inUse: len(hosts) > 0, people: hosts}, err
 }
 

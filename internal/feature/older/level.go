@@ -20,8 +20,9 @@ const (
 	release9  Level = 9
 	release10 Level = 10
 	release11 Level = 11
+	release12 Level = 12
 
-	current = release11
+	current = release12
 )
 
 // keepsAwayMark is the text of a DeviceUpdated from 0.4.0 or later. Version 0.3.0 writes one, with no text.
@@ -41,6 +42,8 @@ type Index interface {
 	Covered() ([]marketplace.ID, error)
 	// Repriced returns the hosts of the bookings whose rent has been corrected, with zero for no host.
 	Repriced() ([]marketplace.ID, error)
+	// CheckMisfiled does the same for the bookings that lack a right to rent check because one was marked as a mistake.
+	CheckMisfiled() ([]marketplace.ID, error)
 }
 
 // LevelOf returns the highest level that a computer has announced. A new key for the same data folder inherits it.

@@ -78,3 +78,16 @@ func TestAVolunteerOnlyAnnouncesOnceTheirOfferIsCovered(t *testing.T) {
 	driver.DoSafetyDuties()
 	expect.Equal(t, warningOn(t, lead), older.Warning{})
 }
+
+func TestAWithdrawnCheckNamesWhoMayStillSeeIt(t *testing.T) {
+	w := markettest.NewWorld(t)
+	lead, host := w.Join("Lea Lead", "RA2", m.RoleLead), w.Join("Hana Host", "RA2", m.RoleHost)
+	booking := lead.Booked(host, host.Room(), lead.Arrival(), w.Stay(5, 28))
+	host.Do(m.RecordRightToRent{Booking: booking})
+	host.Write(m.Draft{Fact: &m.DeviceReads{Level: 11}})
+	lead.Do(m.MisfileRightToRent{Booking: booking})
+	expect.Contains(t, warningOn(t, lead).Title, "Hana Host")
+	expect.Contains(t, warningOn(t, lead).Detail, "marked as a mistake")
+	host.DoSafetyDuties()
+	expect.Lacks(t, warningOn(t, lead).Title, "Hana Host")
+}

@@ -1,0 +1,34 @@
+package marketplace
+
+import "slices"
+
+// MisfileRightToRent marks an adult's latest right to rent check as a mistake. Any earlier check counts again.
+type MisfileRightToRent struct {
+	Booking ID
+	Adult   int // from 1; zero if only one adult has a check
+}
+
+// Decide implements [Command].
+func (c MisfileRightToRent) Decide(v View) ([]Draft, error) {
+	r, b, err := onSide(v, c.Booking, SideNone)
+	if err != nil {
+		return nil, err
+	}
+	if len(b.Checks) == 0 && len(b.RightToRent) > 0 && c.Adult <= 1 && c.Adult >= 0 {
+		return []Draft{{Fact: &RightToRentMisfiled{Room: r.ID, Booking: b.ID, Seen: b.RightToRent[len(b.RightToRent)-1].On}}}, nil
+	}
+	if len(b.Checks) == 0 {
+		return nil, Errorf(Refused, "This booking has no right to rent check, so there is nothing to mark as a mistake.")
+	}
+	if c.Adult == 0 {
+		c.Adult = b.Checks[0].Adult
+		if slices.ContainsFunc(b.Checks, func(other RentCheck) bool { return other.Adult != c.Adult }) {
+			return nil, Errorf(Invalid, "More than one adult has a check. Select the adult whose check was a mistake.").On("adult")
+		}
+	}
+	check := b.checkOf(c.Adult)
+	if check.On.IsZero() {
+		return nil, Errorf(Invalid, "This adult has no right to rent check. Select the adult whose check was a mistake.").On("adult")
+	}
+	return []Draft{{Fact: &RightToRentMisfiled{Room: r.ID, Booking: b.ID, Check: check.Ref}}}, nil
+}

@@ -213,11 +213,9 @@ var stayDraws = []commandDraw{
 	}),
 	draw(func(s *scene) m.MisfileRightToRent {
 		stay := s.aStay().ID
-		for _, b := range s.stays() { // few stays have a check
-			if len(b.Checks) > 0 {
-				stay = b.ID
-			}
-		}
+		s.by(s.coordinator)
+		_, err := s.coordinator.store.Do(s.t.Context(), m.RecordRightToRent{Booking: stay, ByHost: true, Adult: 1}) // few stays have a check
+		s.impossible = s.impossible || err != nil
 		return m.MisfileRightToRent{Booking: stay, Adult: 1}
 	}),
 	draw(func(s *scene) m.CountAdults { return m.CountAdults{Booking: s.aStay().ID, Adults: 2} }),

@@ -241,7 +241,7 @@ func (f *form) askRightToRent() {
 		whose = "every adult’s"
 	}
 	label := "Did " + cmp.Or(f.booking().HostName, "the host") + " check " + whose + " right to rent on " + dayAndMonth(f.call.AtDoor()) + "?"
-	q := ask(f, label, "The host must have kept a dated copy. You cannot undo this.", whether...)
+	q := ask(f, label, "The host must have kept a dated copy.", whether...)
 	field, day := f.dayOf(q, "Date of the check", f.call.AtDoor())
 	f.record(func() marketplace.Command {
 		if on := day(); !on.IsZero() {

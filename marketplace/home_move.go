@@ -13,20 +13,19 @@ import (
 func (b *batchView) followAddress(h *Home, address string) error {
 	host := cmp.Or(h.Facts.Host, h.Owner)
 	opened, err := b.Opened(h.Last)
-	if err != nil || host.IsZero() {
+	if err != nil {
 		return err
 	}
 	was := opened[FieldAddress]
 	unchecked := was == "" && host != b.Actor().Person // a host who has lost their computer is asked for the same address
-	if unchecked || !house.Same(was, address) {
+	if !host.IsZero() && (unchecked || !house.Same(was, address)) {
 		b.take([]Draft{{Fact: &HomeMoved{Home: h.ID}}})
 	}
-	index, ok := HelpIndexOf(b).(storeparts.Rooms[ID])
 	moved := was != "" && !house.Same(was, address)
-	if !ok || !moved && house.Outcode(was) == house.Outcode(address) {
+	if !moved && house.Outcode(was) == house.Outcode(address) {
 		return nil
 	}
-	rooms, err := index.RoomsOf(host)
+	rooms, err := b.roomsAt(h.ID, host)
 	for _, id := range rooms {
 		r, err := b.Room(id)
 		if err != nil {
@@ -34,7 +33,7 @@ func (b *batchView) followAddress(h *Home, address string) error {
 		}
 		facts := r.Facts.at(address)
 		mayRelocate := facts.Outcode != r.Facts.Outcode || r.MayChange(b.System(), b.Actor(), DateOf(b.Now()))
-		if r.Facts.Home != h.ID || r.State == RoomRetired || !mayRelocate {
+		if r.Facts.Home != h.ID || host.IsZero() && r.Facts.OfOrganisation() || r.State == RoomRetired || !mayRelocate {
 			continue
 		}
 		if err := b.decide(ChangeRoom{Room: id, Facts: facts, homeMoved: moved}); err != nil {
@@ -42,6 +41,17 @@ func (b *batchView) followAddress(h *Home, address string) error {
 		}
 	}
 	return err
+}
+
+// roomsAt returns at least the rooms in a home, whose host may not be known.
+func (b *batchView) roomsAt(home, host ID) ([]ID, error) {
+	if index, ok := HelpIndexOf(b).(storeparts.Rooms[ID]); ok && !host.IsZero() {
+		return index.RoomsOf(host)
+	}
+	if index, ok := HelpIndexOf(b).(storeparts.Homes[ID]); ok {
+		return index.RoomsIn(home)
+	}
+	return nil, nil
 }
 
 // leavesHouse reports whether a change puts a room into another house. An organisation's room stays in its building, so its

@@ -94,5 +94,6 @@ type wholeIndex interface {
 	storeparts.Names[marketplace.Booking]
 	storeparts.Erasures[marketplace.Ref]
 	storeparts.Rooms[marketplace.ID]
+	storeparts.Homes[marketplace.ID]
 	unreadable.Index
 }

@@ -60,6 +60,10 @@ func (x helpIndex) RoomsOf(person marketplace.ID) ([]marketplace.ID, error) {
 	return x.a.ids(x.ctx, "SELECT id FROM room WHERE host = ?1 OR owner = ?1 AND host IS NULL ORDER BY id", person)
 }
 
+func (x helpIndex) RoomsIn(home marketplace.ID) ([]marketplace.ID, error) {
+	return x.a.ids(x.ctx, "SELECT id FROM room WHERE home = ? ORDER BY id", home)
+}
+
 func (x helpIndex) HostsIn(home marketplace.ID) ([]marketplace.ID, error) {
 	return x.a.ids(x.ctx, "SELECT DISTINCT coalesce(host, owner, zeroblob(16)) FROM room WHERE home = ? AND state <> {room: retired}", home)
 }

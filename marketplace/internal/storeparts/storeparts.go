@@ -25,6 +25,8 @@ type (
 	}
 	// Rooms finds a member's rooms.
 	Rooms[ID any] interface{ RoomsOf(person ID) ([]ID, error) }
+	// Homes finds the rooms in a home.
+	Homes[ID any] interface{ RoomsIn(home ID) ([]ID, error) }
 	// Names reads the names of a booking's guests.
 	Names[Booking any] interface {
 		GuestNames(*Booking) ([]string, error)

@@ -41,7 +41,7 @@ func (c documentFlags) isFormat(name string) bool {
 }
 
 func (c documentFlags) writeDocument(e *env, r report.Report, asJSON any) error {
-	flags := reportFlags{Format: c.Format, Out: c.Out}
+	flags := reportFlags{Format: c.Format, Out: c.Out, Internal: r.Internal}
 	if err := flags.chooseFormat(e); err != nil {
 		return err
 	}
@@ -129,6 +129,7 @@ type boardCmd struct {
 
 	SinceStart  bool `xor:"months" help:"Cover every complete month since the first stay."`
 	LastQuarter bool `xor:"months,to" help:"Cover the last quarter that has ended, such as July to September."`
+	Internal    bool `help:"Give exact figures for nights, guests, hosts, rent, approvals, first calls and support. Every page will include a warning. Only coordinators can do this."`
 	documentFlags
 }
 
@@ -138,6 +139,7 @@ type boardOut struct {
 	Period   string            `json:"period"`
 	Sections []boardSectionOut `json:"sections"`
 	Notes    []string          `json:"notes"`
+	Internal bool              `json:"internal"`
 }
 
 type boardSectionOut struct {
@@ -157,11 +159,16 @@ func (c *boardCmd) Run(e *env) error {
 		if c.isFormat("pdf") || c.isFormat("html") {
 			paper = p.PrintedPaper
 		}
-		r, err := paper(e.ctx, assess.PaperPeriod{Months: c.Months, Before: c.To, Year: c.Year.days.From, SinceStart: c.SinceStart})
+		r, err := paper(e.ctx, assess.PaperPeriod{
+			Months: c.Months, Before: c.To, Year: c.Year.days.From, SinceStart: c.SinceStart, Internal: c.Internal,
+		})
 		if err != nil {
 			return err
 		}
-		out := boardOut{Title: r.Title, Period: r.Subtitle, Notes: r.Notes}
+		out := boardOut{Title: r.Title, Period: r.Subtitle, Notes: r.Notes, Internal: r.Internal}
+		if r.Internal {
+			out.Notes = slices.Concat([]string{r.Mark()}, r.Notes)
+		}
 		for _, s := range r.Sections {
 			if s.Chart != nil && s.Table == nil { // JSON has no charts
 				continue

@@ -1,6 +1,6 @@
 // Package assess shows how trusts are doing: their support side by side, self-assessments, action plans, workforce
 // figures and the board paper. Every count of people that it returns is already rounded or withheld, apart from
-// [Cover.People].
+// [Cover.People], [Cover.OnScreen] and an internal paper.
 package assess
 
 import (
@@ -40,6 +40,8 @@ type Progress struct {
 	src Source
 	me  marketplace.Me
 	now time.Time
+
+	exact bool // while it reads for an internal paper
 }
 
 // Read reads the progress of all organisations.

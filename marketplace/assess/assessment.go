@@ -116,6 +116,8 @@ func (p *Progress) FiguresBeside(org string, it Item, cover *Cover) (lines []str
 	for _, key := range it.figures {
 		if share := cover.Share(org, key); share.Cell() == report.Suppressed() {
 			lines = append(lines, stepLabel(key)+": too few people to show")
+		} else if share.exact && share.due > 0 {
+			lines = append(lines, stepLabel(key)+": "+share.Cell().String())
 		} else if share.FewOf() > 0 {
 			lines = append(lines, stepLabel(key)+": "+strings.ToLower(share.Cell().String())+" arrivals")
 		} else if share.due > 0 {

@@ -40,9 +40,10 @@ func stepLabel(key string) string {
 }
 
 // CoverNote explains the shares.
-const CoverNote = "Percentages are based on the support recorded in Settle and are rounded to the nearest 10%. " +
-	"They include people who have since left, but not those who did not need the support or are not due to get it yet. " +
-	"Numbers of arrivals are rounded to the nearest 5. A star (*) means that fewer than 8 people needed the support."
+const CoverNote = "Percentages are based on the support recorded in Settle and are rounded to the nearest 10%. They " + whoCounts +
+	" Numbers of arrivals are rounded to the nearest 5. A star (*) means that fewer than 8 people needed the support."
+
+const whoCounts = "include people who have since left, but not those who did not need the support or are not due to get it yet."
 
 // Cells without a figure.
 var (
@@ -60,6 +61,8 @@ type Cover struct {
 	Warning string // if some organisations have stopped sharing their records
 
 	p        *Progress
+	onScreen bool // every share is exact
+	internal bool // every share but beds is exact
 	arrivals map[string]int
 	people   support.People
 	earlier  int // people who landed before the period, and ended a stay in it
@@ -87,7 +90,7 @@ func (p *Progress) Cover(ctx context.Context, months int) (*Cover, error) {
 // CoverOf compares support for the people who have landed in a period. Either end of it can be left open.
 func (p *Progress) CoverOf(ctx context.Context, landed marketplace.Range) (*Cover, error) {
 	landed.To = min(cmp.Or(landed.To, marketplace.MaxDate), p.Today+1)
-	c := &Cover{Landed: landed, p: p, arrivals: map[string]int{}, shares: map[orgStep]Share{}, places: map[orgKind]int{}}
+	c := &Cover{Landed: landed, p: p, internal: p.exact, arrivals: map[string]int{}, shares: map[orgStep]Share{}, places: map[orgKind]int{}}
 	people, err := p.arrived(ctx, support.Filter{Landed: landed, Detail: support.Steps})
 	if err != nil {
 		return nil, err
@@ -164,6 +167,13 @@ func (c *Cover) People() support.People {
 	return c.people
 }
 
+// OnScreen returns the comparison with exact shares, if the reader may see small numbers. It must not be exported.
+func (c *Cover) OnScreen() *Cover {
+	shown := *c
+	shown.onScreen = visibility.Figures.OpenTo(c.p.me.Roles)
+	return &shown
+}
+
 func (c *Cover) countOffer(o *marketplace.OfferRow) {
 	kind, org := o.Facts.Kind, c.p.System.OrgOn(o.Facts.Org, c.p.Today)
 	current := o.State.IsOffered() && o.Facts.From <= c.p.Today
@@ -180,10 +190,14 @@ func (c *Cover) countOffer(o *marketplace.OfferRow) {
 }
 
 // Arrivals returns how many people landed for an organisation.
-func (c *Cover) Arrivals(org string) report.Cell { return report.PublishPeople(c.arrivals[org]) }
+func (c *Cover) Arrivals(org string) report.Cell { return peopleCell(c.arrivals[org], c.internal) }
 
 // Share returns the share of an organisation's arrivals for whom a step was done.
-func (c *Cover) Share(org, step string) Share { return c.shares[orgStep{org, step}] }
+func (c *Cover) Share(org, step string) Share {
+	share := c.shares[orgStep{org, step}]
+	share.exact = c.onScreen || c.internal && step != support.StepBed
+	return share
+}
 
 // Places returns how many more people an organisation's volunteers could help, and whether any offers that help.
 func (c *Cover) Places(org string, kind marketplace.OfferKind) (available int, offered bool) {

@@ -23,6 +23,13 @@ type PaperPeriod struct {
 	Year marketplace.Date
 
 	SinceStart bool // from the month of the first landing or night, instead of Months
+
+	// WholeQuarters ends the period with the last whole quarter, so that papers made a month apart do not differ by one
+	// guest. If that shows no nights, the paper covers all dates.
+	WholeQuarters bool
+
+	// Internal gives exact figures for what the scheme did, over the same months. Only a coordinator may ask for it.
+	Internal bool
 }
 
 // paper is what a board paper is made from.
@@ -32,6 +39,7 @@ type paper struct {
 	chart   *report.Chart
 	periods periods
 	cover   *Cover
+	year    *Cover         // the 12 months to the end of the period
 	recent  support.People // who arrived in the last retentionMonths
 	outlook shortage.Outlook
 	cost    *costs // nil if the author may not know it
@@ -67,10 +75,10 @@ func (p *Progress) BoardPaper(ctx context.Context, wanted PaperPeriod) (report.R
 		return report.Report{}, err
 	}
 	topics := slices.Concat([]topic{b.nightsTopic(b.chart)}, b.safetyTopics(),
-		[]topic{b.periods.helpTopic(), b.supportTopic(), b.offersTopic(), b.workforceTopic(), b.assessmentTopic(), b.planTopic()})
+		[]topic{b.helpTopic(), b.supportTopic(), b.offersTopic(), b.workforceTopic(), b.assessmentTopic(), b.planTopic()})
 	r := b.assemble(b.frontPage(topics, b.chart), topics)
 	if anyShown(topics) { // last, because programs may find the others by position
-		r.Sections, r.Notes = append(r.Sections, b.homesSection()), append(r.Notes, homesNote)
+		r.Sections, r.Notes = append(r.Sections, b.homesSection()), append(r.Notes, b.homesNote())
 	}
 	if r.Practice {
 		r.Notes = append(r.Notes, report.PracticeMark)
@@ -82,7 +90,12 @@ func (b *paper) read(ctx context.Context, wanted PaperPeriod) (err error) {
 	if b.periods, err = b.choosePeriods(ctx, wanted); err != nil {
 		return err
 	}
-	if err := b.readPeople(ctx, wanted.SinceStart); err != nil {
+	if wanted.Internal {
+		if err := b.readExactly(ctx); err != nil {
+			return err
+		}
+	}
+	if err := b.readPeople(ctx); err != nil {
 		return err
 	}
 	if err := b.readHomes(ctx); err != nil {
@@ -112,22 +125,29 @@ func (b *paper) assemble(front []report.Section, topics []topic) report.Report {
 	for _, t := range topics {
 		r.Sections = append(r.Sections, t.sections...)
 		for _, note := range t.notes {
-			if !slices.Contains(r.Notes, note) {
+			if note != "" && !slices.Contains(r.Notes, note) {
 				r.Notes = append(r.Notes, note)
 			}
 		}
 	}
-	r.Notes = append(r.Notes, report.CompareNote,
+	sharing := report.CompareNote
+	if b.exact {
+		r.Internal, r.Private, sharing = true, true, internalNote
+	}
+	r.Notes = append(r.Notes, sharing,
 		"This paper shows each organisation’s latest self-assessment, pledges and workforce figures, as of "+b.Today.Long()+".")
 	return r
 }
 
-func (b *paper) readPeople(ctx context.Context, sinceStart bool) (err error) {
+func (b *paper) readPeople(ctx context.Context) (err error) {
 	landed := b.periods.now.Range
-	if sinceStart { // or those who came before anyone had a bed would be left out
+	if b.periods.sinceStart { // or those who came before anyone had a bed would be left out
 		landed.From = 0
 	}
 	if b.cover, err = b.CoverOf(ctx, landed); err != nil {
+		return err
+	}
+	if b.year, err = b.CoverOf(ctx, monthsBefore(landed.To, CoverMonths)); err != nil {
 		return err
 	}
 	b.recent, err = b.arrived(ctx, support.Filter{Landed: monthsBefore(b.Today+1, retentionMonths)})

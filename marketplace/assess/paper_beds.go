@@ -64,6 +64,16 @@ func (b *paper) bedRisk() risk {
 	return r
 }
 
+// noShortageSentence is left out if nobody needs a bed, because then there was nothing to find.
+func (b *paper) noShortageSentence() []string {
+	months := b.outlook.Months
+	isNeeded := slices.ContainsFunc(months, func(m shortage.Month) bool { return m.Hardest.Needed > 0 })
+	if !isNeeded || len(b.bedRisk().facts)+len(b.outlook.Unlocated.Orgs) > 0 {
+		return nil
+	}
+	return []string{"No shortage of beds was found up to " + (months[len(months)-1].Nights.To - 1).Long() + "."}
+}
+
 const housed = "everyone has somewhere to stay"
 
 // stayRisk is about records that are missing from stays.
@@ -75,7 +85,12 @@ func (b *paper) stayRisk() risk {
 	}
 	r := risk{topic: "Stays"}
 	b.addPeople(&r, b.cover.unhoused, "ended a stay with no next home recorded.", housed)
-	b.addPeople(&r, unchecked, "had no right to rent check recorded.", "right to rent is checked")
+	const noCheck, checked = "had no right to rent check recorded.", "right to rent is checked"
+	if b.cover.internal && unchecked > 0 {
+		r.add(plural.Count(unchecked, "person", "people")+" "+noCheck, checked)
+	} else {
+		b.addPeople(&r, unchecked, noCheck, checked)
+	}
 	if b.uncheckedRooms {
 		r.add("At least one booked room has no safety check dates.", "every room is checked")
 	}

@@ -68,14 +68,21 @@ func (p period) bar() report.Bar {
 }
 
 // trendSections repeats the last year of the chart on the front page. Its bars must cover equal times to show a trend.
-func (c periods) trendSections(chart *report.Chart) []report.Section {
+func (b *paper) trendSections(chart *report.Chart) []report.Section {
 	const quarters = 4
+	c := b.periods
 	if _, shown := omissionOf(c.now.total.Nights, c.now.unrecorded()); !shown {
 		return nil
 	}
 	heading, bars := "Nights by period", []report.Bar{c.previous.bar(), c.now.bar()}
 	if len(chart.Bars) >= quarters && len(chart.Bars)*monthsInQuarter >= 2*c.months {
 		heading, bars = "Nights by quarter", chart.Bars[len(chart.Bars)-quarters:]
+	}
+	for b.printed && len(bars) > 0 && bars[0].Value == report.Int(0) && bars[0].Unrecorded == 0 {
+		bars = bars[1:]
+	}
+	if len(bars) < 2 { // a new scheme has no trend yet
+		return nil
 	}
 	return []report.Section{{Heading: heading, Chart: &report.Chart{Title: "Nights that guests stayed", Bars: bars}, Beside: true}}
 }

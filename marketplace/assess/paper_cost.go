@@ -11,8 +11,9 @@ import (
 )
 
 const costNote = "The cost is the part of the rent that trusts are recorded as paying, whether or not they have paid it yet. " +
-	"It leaves out rent that guests pay, stays with no recorded payer, imported past stays and staff time. " +
-	"It is hidden if either the cost or the remaining rent covers fewer than 8 guests or only one room."
+	"It leaves out rent that guests pay, stays with no recorded payer, imported past stays and staff time."
+
+const hiddenCostNote = " It is hidden if either the cost or the remaining rent covers fewer than 8 guests or only one room."
 
 const nightlyCostNote = "The cost for each night is the cost divided by all the nights that guests stayed, whoever paid."
 
@@ -94,13 +95,13 @@ func costIn(ctx context.Context, src costSource, in period, only string) (cost, 
 		maps.Copy(spent, books.Cost(in.Range))
 		lacksPayer = lacksPayer || books.LacksPayer(in.Range)
 	}
-	c := publishCost(stays, spent, lacksPayer)
+	c := publishCost(stays, spent, lacksPayer, in.ledger.Internal)
 	c.nights = whole.Nights
 	return c, nil
 }
 
 // publishCost also protects the remaining rent, which a reader can work out from the total.
-func publishCost(stays []marketplace.Stay, spent map[marketplace.ID]marketplace.Pence, lacksPayer bool) cost {
+func publishCost(stays []marketplace.Stay, spent map[marketplace.ID]marketplace.Pence, lacksPayer, exact bool) cost {
 	var paid, remaining []marketplace.Stay
 	var sum marketplace.Pence
 	for _, s := range stays {
@@ -114,13 +115,15 @@ func publishCost(stays []marketplace.Stay, spent map[marketplace.ID]marketplace.
 			remaining = append(remaining, s)
 		}
 	}
+	imported := slices.ContainsFunc(remaining, func(s marketplace.Stay) bool { return s.Imported != nil })
 	switch {
 	case sum == 0:
 		return cost{amount: report.Text("None recorded")}
+	case exact:
+		return cost{amount: report.Pence(int64(sum)), atLeast: imported || lacksPayer}
 	case couldIdentify(paid) || couldIdentify(remaining):
 		return cost{amount: report.Suppressed()}
 	}
-	imported := slices.ContainsFunc(remaining, func(s marketplace.Stay) bool { return s.Imported != nil })
 	return cost{amount: report.Estimate(int64(sum)), atLeast: imported || lacksPayer}
 }
 

@@ -40,9 +40,9 @@ func TestCostFollowsTheRulesForSmallNumbers(t *testing.T) {
 				cost[id] = c.each
 			}
 		}
-		expect.Equal(t, publishCost(stays, maps.Clone(cost), false).whole().String(), c.want, name)
+		expect.Equal(t, publishCost(stays, maps.Clone(cost), false, false).whole().String(), c.want, name)
 		if c.want == "£800" {
-			expect.Equal(t, publishCost(stays, cost, true).whole().String(), "At least £800", "a stay has no payer")
+			expect.Equal(t, publishCost(stays, cost, true, false).whole().String(), "At least £800", "a stay has no payer")
 		}
 	}
 }

@@ -18,6 +18,9 @@ func (b *paper) supportTopic() topic {
 	var shown bool
 	if support.why, shown = omissionOf(arrivals...); shown {
 		support.sections, support.notes = withoutRowsOf(notTracked, withoutRowsOf(notDue, b.cover.supportSections())), []string{CoverNote}
+		if b.exact {
+			support.notes = []string{exactCoverNote}
+		}
 		for _, step := range CoverSteps {
 			if slices.ContainsFunc(b.cover.Orgs, func(org string) bool { return b.cover.Share(org, step.Key).Cell() == notTracked }) {
 				support.notes = append(support.notes, "“"+step.Label+"” has no figure, because leads are not asked to record it.")

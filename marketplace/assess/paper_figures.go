@@ -26,6 +26,10 @@ func (b *paper) keyFigures() []report.Section {
 			row(label, now, previous, unit)
 		}
 	}
+	money, toNearest5 := report.Estimate, b.unlessExact(" (to the nearest 5)")
+	if b.exact {
+		money = report.Pence
+	}
 	_, hasUnrecorded := omissionOf(now.unrecorded(), previous.unrecorded())
 	nights := func() {
 		detail("Nights that guests stayed", now.total.Nights, previous.total.Nights, report.Int)
@@ -34,19 +38,22 @@ func (b *paper) keyFigures() []report.Section {
 		}
 	}
 	if _, shown := omissionOf(now.total.Nights, previous.total.Nights); shown {
-		detail("Guests who stayed (to the nearest 5)", b.besideArrivals(now.guests), previous.guests, report.Int)
+		detail("Guests who stayed"+toNearest5, b.guests(), previous.guests, report.Int)
 		nights()
-		row("Total rent, whoever pays it", now.total.Rent, previous.total.Rent, report.Estimate)
+		row("Total rent, whoever pays it", now.total.Rent, previous.total.Rent, money)
 		if c := b.cost; c != nil {
-			row("Cost to trusts"+b.only(c.org), c.now.whole(), c.previous.whole(), report.Estimate)
+			row("Cost to trusts"+b.only(c.org), c.now.whole(), c.previous.whole(), money)
 			detail("Cost to trusts for each night"+b.only(c.org), c.now.aNight(), c.previous.aNight(), report.Pence)
 		}
 		detail("Estimated savings on rent", now.total.Saving, previous.total.Saving, report.Estimate)
 	} else if hasUnrecorded {
 		nights()
 	}
-	if b.printed && now.phoned != notDue {
-		row(phonedLabel, now.phoned, previous.phoned, report.Int)
+	if b.exact && b.safety != nil && b.safety.now.HostsWithGuests > 0 {
+		row(approvedLabel, approvals(b.safety.now).Cell(), approvals(b.safety.previous).Cell(), report.Int)
+	}
+	if (b.printed || b.exact) && now.calls.due > 0 {
+		row(phonedLabel, b.phoned(now), b.phoned(previous), report.Int)
 	}
 	if s := b.safety; s != nil && s.now.Guests+s.previous.Guests > 0 {
 		row("Guests who felt safe"+b.only(s.org), b.feltSafeOf(s.now), b.feltSafeOf(s.previous), report.Int)
@@ -56,12 +63,16 @@ func (b *paper) keyFigures() []report.Section {
 	}
 	for _, kind := range []helpcount.Kind{helpcount.Pickups, helpcount.Buddies} {
 		if _, shown := omissionOf(now.help[kind], previous.help[kind]); shown {
-			row(kind.Label()+" (to the nearest 5)", now.help[kind], previous.help[kind], report.Int)
+			row(kind.Label()+toNearest5, now.help[kind], previous.help[kind], report.Int)
 		}
 	}
 	section := report.Section{Heading: "Key figures"}
 	if len(t.Rows) > 0 {
-		intro := "The previous period is " + periodWords(previous.Range) + "."
+		b.dropEmptyPrevious(t, 2)
+		var intro string
+		if b.hasPrevious() {
+			intro = "The previous period is " + periodWords(previous.Range) + "."
+		}
 		if slices.Contains(slices.Concat(t.Rows...), report.Suppressed()) {
 			intro += " A star (*) protects someone’s privacy."
 		}
@@ -70,10 +81,24 @@ func (b *paper) keyFigures() []report.Section {
 	if len(b.recent) > 0 {
 		section.Paragraphs = append(section.Paragraphs, b.leaversSentence())
 	}
+	if b.printed {
+		section.Paragraphs = append(section.Paragraphs, b.noShortageSentence()...)
+	}
 	if section.Paragraphs == nil {
 		return nil
 	}
+	if b.printed { // to keep the table on the first page
+		section.Paragraphs = []string{strings.TrimSpace(strings.Join(section.Paragraphs, " "))}
+	}
 	return []report.Section{section}
+}
+
+// guests returns how many stayed in the period.
+func (b *paper) guests() report.Cell {
+	if b.exact {
+		return b.periods.now.guests
+	}
+	return b.besideArrivals(b.periods.now.guests)
 }
 
 func (b *paper) feltSafeOf(f safety.Figures) report.Cell {

@@ -36,13 +36,13 @@ func (b *paper) frontPage(topics []topic, chart *report.Chart) []report.Section 
 	if opening.Paragraphs == nil { // the paper must not open with only good news while there is a risk
 		opening.Paragraphs, others.Paragraphs = others.Paragraphs, nil
 	}
-	nights := strings.TrimSpace("Nights: " + b.periods.nightsSentence() + " " + b.periods.now.caveats.Uncounted(false))
-	opening.Paragraphs = append(opening.Paragraphs, strings.TrimSpace(nights+" "+b.periods.now.caveats.Assumed(false)))
+	nights := strings.TrimSpace("Nights: " + b.periods.nightsSentence() + " " + b.periods.now.caveat())
+	opening.Paragraphs = append(opening.Paragraphs, nights)
 	if len(risks) == 0 && anyShown(topics) {
 		opening.Paragraphs = append(opening.Paragraphs, "Risks: "+noRisks)
 	}
 	weakest := b.weakestSections()
-	all := slices.Concat([]report.Section{opening}, b.keyFigures(), b.periods.trendSections(chart), weakest, b.shortageSections(weakest != nil))
+	all := slices.Concat([]report.Section{opening}, b.keyFigures(), b.trendSections(chart), weakest, b.shortageSections(weakest != nil))
 	if others.Paragraphs != nil {
 		all = append(all, others)
 	}

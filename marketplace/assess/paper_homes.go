@@ -11,8 +11,11 @@ import (
 	"settle.example/settle/marketplace/safety"
 )
 
-const homesNote = "Staff homes are spare rooms in colleagues’ own homes. Imported stays with no known room or host are not counted as these. " +
-	"A guest who arrived in the period counts as phoned once their first call is recorded. That share is rounded to the nearest 10%."
+func (p *Progress) homesNote() string {
+	return "Staff homes are spare rooms in colleagues’ own homes. Imported stays with no known room or host are not counted as these. " +
+		"A guest who arrived in the period counts as phoned once their first call is recorded as made." +
+		p.unlessExact(" That share is rounded to the nearest 10%, but 100% means every guest.")
+}
 
 const phonedLabel = "Guests phoned after arriving"
 
@@ -25,27 +28,41 @@ func (b *paper) readHomes(ctx context.Context) (err error) {
 		}
 	}
 	earlier, err := b.arrived(ctx, support.Filter{Landed: previous.Range, Detail: support.Steps})
-	now.phoned, previous.phoned = b.phoned(b.cover.people, now.From), b.phoned(earlier, previous.From)
+	now.calls, previous.calls = b.firstCalls(b.cover.people, now.From), b.firstCalls(earlier, previous.From)
 	return err
 }
 
-func (b *paper) phoned(people support.People, from marketplace.Date) report.Cell {
-	calls := people.Where(func(x *support.Person) bool { return x.Guest && x.Landed >= from }).Count(catchup.First)
-	share := Share{due: calls.Due, received: calls.Received}
-	if b.besideArrivals(report.PublishPeople(share.FewOf())) == report.Suppressed() {
+// firstCalls counts every guest who has landed, because a call that was marked as not needed was not made.
+func (p *Progress) firstCalls(people support.People, from marketplace.Date) Share {
+	guests := people.Where(func(x *support.Person) bool { return x.Guest && x.Landed >= from })
+	return Share{due: len(guests), received: len(guests.With(catchup.First, support.Received)), exact: p.exact}
+}
+
+func (b *paper) phoned(in period) report.Cell {
+	if few := in.calls.FewOf(); few > 0 && b.besideArrivals(report.PublishPeople(few)) == report.Suppressed() {
 		return report.Suppressed()
 	}
-	return share.Cell()
+	return in.calls.strictCell()
 }
 
 // hosts returns how many staff had a guest in their home.
-func (p period) hosts() report.Cell {
-	home := marketplace.SupplyHome.String()
-	i := slices.IndexFunc(p.ledger.Supply, func(r marketplace.NightsRow) bool { return r.Supply == home })
-	if nights, _ := p.ledger.NightsIn(home).Number(); nights == 0 { // hosts are hidden, unknown or zero if their nights are
+func (b *paper) hosts(in period) report.Cell {
+	i := slices.IndexFunc(in.ledger.Supply, func(r marketplace.NightsRow) bool {
+		return r.Supply == marketplace.SupplyHome.String() && r.Nights > 0
+	})
+	if nights := in.ledger.InStaffHomes(); i < 0 || nights == report.Suppressed() { // hosts are hidden, unknown or zero if their nights are
+		return nights
+	}
+	return peopleCell(in.ledger.Supply[i].Hosts, b.exact)
+}
+
+// nightsIn gives a minimum for staff homes instead of a star, if there is one.
+func (p period) nightsIn(supply string) report.Cell {
+	nights := p.ledger.NightsIn(supply)
+	if nights == report.Suppressed() && supply == marketplace.SupplyHome.String() {
 		return p.ledger.InStaffHomes()
 	}
-	return report.PublishPeople(p.ledger.Supply[i].Hosts)
+	return nights
 }
 
 // answered returns how many guests said whether they felt safe. Beside a hidden share, it would show that someone said no.
@@ -67,14 +84,17 @@ func (b *paper) homesSection() report.Section {
 		{marketplace.SupplyUniversity.String(), "Nights in university rooms"},
 		{marketplace.SupplyNotRecorded, "Nights with no recorded type of room"},
 	} {
-		nights, before := now.ledger.NightsIn(kind.Key), previous.ledger.NightsIn(kind.Key)
+		nights, before := now.nightsIn(kind.Key), previous.nightsIn(kind.Key)
 		if i == 0 || nights != report.Int(0) || before != report.Int(0) {
 			row(kind.Label, nights, before)
 		}
 	}
-	row("Hosts who had a guest (to the nearest 5)", now.hosts(), previous.hosts())
-	if now.phoned != notDue || previous.phoned != notDue {
-		row(phonedLabel, now.phoned, previous.phoned)
+	row("Hosts who had a guest"+b.unlessExact(" (to the nearest 5)"), b.hosts(now), b.hosts(previous))
+	if s := b.safety; b.exact && s != nil && s.now.HostsWithGuests+s.previous.HostsWithGuests > 0 {
+		row(approvedLabel, approvals(s.now).Cell(), approvals(s.previous).Cell())
+	}
+	if now.calls.due+previous.calls.due > 0 {
+		row(phonedLabel, b.phoned(now), b.phoned(previous))
 	}
 	if s := b.safety; s != nil && s.allowed {
 		row("Guests who said whether they felt safe (to the nearest 5)"+b.only(s.org), b.answered(s.now), b.answered(s.previous))

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	named "settle.example/settle/internal/feature/period"
 	"settle.example/settle/internal/feature/support"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
@@ -28,18 +29,22 @@ type period struct {
 	savingNotes  []string
 
 	ledger report.Ledger // exact
-	phoned report.Cell
+	calls  Share         // first calls to the guests who landed
 }
 
 // periods is a period with the equally long one before it.
 type periods struct {
 	months        int
+	sinceStart    bool
 	now, previous period
 }
 
 // choosePeriods returns the shortest periods without stars or, failing that, those that show the most figures. If
 // none shows any, it tries all dates since the start.
 func (p *Progress) choosePeriods(ctx context.Context, wanted PaperPeriod) (best periods, err error) {
+	if wanted.WholeQuarters {
+		return p.chooseWholeQuarters(ctx, wanted)
+	}
 	if !wanted.Year.IsZero() {
 		year := wanted.Year.FinancialYear()
 		wanted.Before = min(year.To, p.Today)
@@ -78,7 +83,7 @@ func (p *Progress) choosePeriods(ctx context.Context, wanted PaperPeriod) (best 
 		if months > longestUsual && mostShown > 0 {
 			break
 		}
-		next := periods{months: months}
+		next := periods{months: months, sinceStart: wanted.SinceStart}
 		if next.now, err = p.readPeriod(ctx, monthsBefore(end, months), months >= age); err != nil {
 			return best, err
 		}
@@ -98,6 +103,15 @@ func (p *Progress) choosePeriods(ctx context.Context, wanted PaperPeriod) (best 
 		}
 	}
 	return best, nil
+}
+
+func (p *Progress) chooseWholeQuarters(ctx context.Context, wanted PaperPeriod) (periods, error) {
+	wanted.WholeQuarters, wanted.Before = false, named.Days(named.LastQuarter, cmp.Or(wanted.Before, p.Today)).To
+	chosen, err := p.choosePeriods(ctx, wanted)
+	if err != nil || isPositive(chosen.now.total.Nights) {
+		return chosen, err
+	}
+	return p.choosePeriods(ctx, PaperPeriod{SinceStart: true})
 }
 
 func monthsBetween(first, last marketplace.Date) int {
@@ -135,13 +149,13 @@ func (p *Progress) readPeriod(ctx context.Context, days marketplace.Range, since
 		return out, err
 	}
 	help, err := helpcount.Read(ctx, p.src, marketplace.NightsFilter{From: days.From, To: days.To, Follow: true})
-	_, out.help, _ = report.Help{Counts: help}.Published()
+	_, out.help, _ = report.Help{Scope: out.ledger, Counts: help}.Published()
 	return out, err
 }
 
 func (p *Progress) readNights(ctx context.Context, days marketplace.Range, sinceStart bool) (out period, err error) {
 	filter := marketplace.NightsFilter{From: days.From, To: days.To, Follow: true}
-	ledger := report.Ledger{By: marketplace.ByGuestOrg, From: days.From, To: days.To, Made: p.Today.Time()}
+	ledger := report.Ledger{By: marketplace.ByGuestOrg, From: days.From, To: days.To, Made: p.Today.Time(), Internal: p.exact}
 	if sinceStart {
 		ledger.From = 0
 	}
@@ -157,13 +171,13 @@ func (p *Progress) readNights(ctx context.Context, days marketplace.Range, since
 		return out, err
 	}
 	rows, total, _ := ledger.Published()
-	out = period{Range: days, byOrg: map[string]report.Published{}, total: roundMoney(total), ledger: ledger}
+	out = period{Range: days, byOrg: map[string]report.Published{}, total: roundMoney(total, p.exact), ledger: ledger}
 	out.lacksAverage = ledger.Whole.NoAverage > 0 && total.Saving != report.Suppressed()
 	out.savingNotes = ledger.SavingNotes()
 	for _, row := range rows {
-		out.byOrg[row.GuestOrg] = roundMoney(row.Published)
+		out.byOrg[row.GuestOrg] = roundMoney(row.Published, p.exact)
 	}
-	out.guests = report.PublishPeople(ledger.Whole.People)
+	out.guests = peopleCell(ledger.Whole.People, p.exact)
 	if total.Nights == report.Suppressed() || out.isTotalAlone() {
 		out.guests = report.Suppressed()
 	}
@@ -172,13 +186,19 @@ func (p *Progress) readNights(ctx context.Context, days marketplace.Range, since
 }
 
 // unrecorded returns the nights that are not recorded yet, as they may be published.
-func (p period) unrecorded() report.Cell { return p.caveats.UnrecordedNights(false) }
+func (p period) unrecorded() report.Cell { return p.caveats.UnrecordedNights(p.ledger.Internal) }
 
-func roundMoney(p report.Published) report.Published {
+// caveat says what the nights leave out or assume. It may be empty.
+func (p period) caveat() string {
+	return strings.TrimSpace(p.caveats.Uncounted(p.ledger.Internal) + " " + p.caveats.Assumed(p.ledger.Internal))
+}
+
+// roundMoney always rounds the saving, which is an estimate.
+func roundMoney(p report.Published, exactRent bool) report.Published {
 	if pence, shown := p.Saving.Number(); shown {
 		p.Saving = report.Estimate(pence)
 	}
-	if pence, shown := p.Rent.Number(); shown {
+	if pence, shown := p.Rent.Number(); shown && !exactRent {
 		p.Rent = report.Estimate(pence)
 	}
 	return p
@@ -195,7 +215,7 @@ func (p period) of(org string) report.Published {
 	if p.isTotalAlone() {
 		return report.Published{Nights: report.Suppressed(), Saving: report.Suppressed(), Rent: report.Suppressed()}
 	}
-	return cmp.Or(p.byOrg[org], roundMoney(report.Exact(report.Count{})))
+	return cmp.Or(p.byOrg[org], roundMoney(report.Exact(report.Count{}), p.ledger.Internal))
 }
 
 func (p period) countCells() (shown, stars int) {
@@ -265,8 +285,7 @@ func (c periods) withoutSaving() string {
 }
 
 const nightsNote = "“Nights” means the number of nights that guests stayed. Savings are estimated by subtracting the " +
-	"agreed rent from the average rent for a room in the area. Both include nights when a room was kept for a late guest. " +
-	"Amounts are rounded to the nearest £10."
+	"agreed rent from the average rent for a room in the area. Both include nights when a room was kept for a late guest."
 
 const starNote = "In the figures for guests, nights, money and help from volunteers, a star (*) replaces a figure that covers " +
 	"fewer than 8 people, or only one room or volunteer. " +
@@ -306,21 +325,36 @@ func (b *paper) nightsTopic(chart *report.Chart) topic {
 	}
 	t.Total = row("Total", c.now.total, c.previous.total)
 	basis := slices.Clone(c.now.savingNotes)
-	if earlier := c.previous.savingNotes; len(earlier) > 0 {
+	if earlier := c.earlierSavingNotes(); len(earlier) > 0 {
 		basis = append(basis, "Previous period: "+strings.Join(earlier, " "))
 	}
+	b.dropEmptyPrevious(t, 2, 3, 5, 6)
 	nights.sections = []report.Section{{Heading: "Nights and savings", Paragraphs: basis, Table: t, Chart: chart}}
-	nights.notes = []string{nightsNote, starNote}
-	if b.cost != nil && b.printed {
-		nights.notes = append(nights.notes, costNote)
+	rounded := " Amounts are rounded to the nearest £10."
+	if b.exact {
+		rounded = " Savings are rounded to the nearest £10."
+	}
+	nights.notes = []string{nightsNote + rounded, b.unlessExact(starNote)}
+	if note := costNote + b.unlessExact(hiddenCostNote); b.cost != nil && b.printed {
+		nights.notes = append(nights.notes, note)
 	} else if b.cost != nil {
-		nights.notes = append(nights.notes, costNote+" "+nightlyCostNote)
+		nights.notes = append(nights.notes, note+" "+nightlyCostNote)
 	}
 	return nights
 }
 
-func (c periods) helpTopic() topic {
-	help := topic{name: "help given by volunteers"}
+// earlierSavingNotes does not explain the average again if both periods use the same source.
+func (c periods) earlierSavingNotes() []string {
+	whole := c.previous.ledger.Whole
+	if c.previous.savingNotes == nil || c.now.savingNotes == nil || whole.AveragesFrom != c.now.ledger.Whole.AveragesFrom {
+		return c.previous.savingNotes
+	}
+	whole.AveragesFrom = ""
+	return report.SavingNotes(whole, c.previous.ledger.Internal)
+}
+
+func (b *paper) helpTopic() topic {
+	c, help := b.periods, topic{name: "help given by volunteers"}
 	var shown bool
 	if help.why, shown = omissionOf(slices.Concat(c.now.help[:], c.previous.help[:])...); !shown {
 		return help
@@ -330,6 +364,34 @@ func (c periods) helpTopic() topic {
 		t.Rows = append(t.Rows, append(textCells(kind.Label()), withChange(c.now.help[kind], c.previous.help[kind], report.Int)...))
 	}
 	help.sections = withoutRowsOf(report.Int(0), []report.Section{{Heading: "Help given by volunteers", Table: t}})
-	help.notes = []string{starNote, "Figures for help from volunteers are rounded to the nearest 5. " + report.HelpCounted}
+	b.dropEmptyPrevious(t, 2, 3)
+	help.notes = []string{b.unlessExact(starNote), b.unlessExact("Figures for help from volunteers are rounded to the nearest 5. ") + report.HelpCounted}
 	return help
+}
+
+// hasPrevious is false if there is nothing to compare with, as in a scheme's first paper. Other formats keep their columns
+// for the programs that read them.
+func (b *paper) hasPrevious() bool {
+	previous := b.periods.previous
+	why, shown := omissionOf(append(previous.help[:], previous.total.Nights, previous.unrecorded())...)
+	if !b.printed || shown || why == tooFewPeople || previous.calls.due > 0 {
+		return true
+	}
+	return b.safety != nil && b.safety.previous.Opened+b.safety.previous.Closed+b.safety.previous.Guests > 0
+}
+
+// dropEmptyPrevious removes some columns, given in order, unless the paper has a previous period.
+func (b *paper) dropEmptyPrevious(t *report.Table, columns ...int) {
+	if b.hasPrevious() {
+		return
+	}
+	for _, i := range slices.Backward(columns) {
+		t.Columns, t.Shares = slices.Delete(t.Columns, i, i+1), slices.Delete(t.Shares, i, i+1)
+		for n, row := range t.Rows {
+			t.Rows[n] = slices.Delete(row, i, i+1)
+		}
+		if t.Total != nil {
+			t.Total = slices.Delete(t.Total, i, i+1)
+		}
+	}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -18,12 +19,12 @@ func (p *Progress) PrintedPaper(ctx context.Context, wanted PaperPeriod) (report
 		return report.Report{}, err
 	}
 	nights := b.nightsTopic(nil)
-	nights.notes = append(nights.notes, starNote, homesNote)
+	nights.notes = append(nights.notes, b.unlessExact(starNote), b.homesNote())
 	topics := slices.Concat([]topic{nights}, b.safetyTopics(),
-		[]topic{b.periods.helpTopic(), b.supportTopic(), b.workforceTopic(), b.assessmentTopic(), b.planTopic()})
+		[]topic{b.helpTopic(), b.supportTopic(), b.workforceTopic(), b.assessmentTopic(), b.planTopic()})
 	risks := b.risks()
 	front := slices.Concat([]report.Section{b.results(), asksSection(risks), b.risksSection(risks)},
-		b.keyFigures(), b.periods.trendSections(b.chart), leftOutSections(topics))
+		b.keyFigures(), b.trendSections(b.chart), leftOutSections(topics))
 	r := b.assemble(front, slices.Insert(topics, 1, topic{sections: b.shortageSections(false)}))
 	r.Title, r.Private, r.Pages = "Rooms and support for international staff", true, wantedPages
 	r.Notes = append(r.Notes, "The Excel version also has any offers of help, checklists, evidence and turnover by staff group.")
@@ -33,7 +34,7 @@ func (p *Progress) PrintedPaper(ctx context.Context, wanted PaperPeriod) (report
 // results gives the headline figures that can be shown, and says what they leave out.
 func (b *paper) results() report.Section {
 	now, previous := b.periods.now, b.periods.previous
-	caveats := now.caveats.Uncounted(false) + " " + now.caveats.Assumed(false)
+	caveats := now.caveat()
 	s := report.Section{Layout: report.Glance, Paragraphs: []string{caveats}}
 	if !isPositive(now.total.Nights) {
 		s.Paragraphs = []string{b.periods.nightsSentence(), caveats}
@@ -46,10 +47,15 @@ func (b *paper) results() report.Section {
 	} else {
 		tile(homes.String(), "nights in staff homes"+changeSince(previous.ledger.InStaffHomes(), homes))
 	}
-	if guests := b.besideArrivals(now.guests); isPositive(guests) && isPositive(now.hosts()) {
-		tile("About "+guests.String(), "guests, and about "+now.hosts().String()+" hosts")
-	} else if isPositive(guests) {
-		tile("About "+guests.String(), "guests")
+	if guests, _ := b.guests().Number(); guests > 0 {
+		label := "guests"
+		if guests == 1 {
+			label = "guest"
+		}
+		if hosts, _ := b.hosts(now).Number(); hosts > 0 {
+			label += ", and " + b.unlessExact("about ") + plural.Of(int(hosts), "host")
+		}
+		tile(b.unlessExact("About ")+b.guests().String(), label)
 	}
 	if isPositive(now.total.Saving) {
 		tile(now.total.Saving.String(), "below local rents (estimated)")
@@ -85,10 +91,6 @@ func (b *paper) risksSection(risks []risk) report.Section {
 	s := report.Section{Heading: "Risks on " + b.Today.Long()}
 	for _, r := range risks {
 		s.Rows = append(s.Rows, report.Row{Label: r.topic, Value: strings.Join(r.facts, " ")})
-	}
-	if months := b.outlook.Months; len(months) > 0 && len(b.bedRisk().facts)+len(b.outlook.Unlocated.Orgs) == 0 {
-		lastNight := months[len(months)-1].Nights.To - 1
-		s.Rows = append(s.Rows, report.Row{Label: "Beds", Value: "No shortage was found up to " + lastNight.Long() + "."})
 	}
 	if len(risks) == 0 {
 		s.Paragraphs = []string{noRisks}

@@ -64,15 +64,21 @@ func (s *scheme) moveIn(bookings []m.ID) {
 	}
 }
 
-// firstPage returns the words on the first page of the coordinator's PDF.
-func (s *scheme) firstPage(period assess.PaperPeriod) string {
+func (s *scheme) progress() *assess.Progress {
 	p, err := assess.Read(s.T.Context(), s.coordinator, s.Now)
 	expect.NoError(s.T, err)
-	paper, err := p.PrintedPaper(s.T.Context(), period)
+	return p
+}
+
+// firstPage returns the words on the first page of the coordinator's PDF.
+func (s *scheme) firstPage(period assess.PaperPeriod) string { return s.pages(period)[0] }
+
+func (s *scheme) pages(period assess.PaperPeriod) []string {
+	paper, err := s.progress().PrintedPaper(s.T.Context(), period)
 	expect.NoError(s.T, err)
 	var pdf strings.Builder
 	expect.NoError(s.T, report.WritePDF(&pdf, paper))
-	return pdftest.Pages(s.T, pdf.String())[0]
+	return pdftest.Pages(s.T, pdf.String())
 }
 
 var aYear = assess.PaperPeriod{Months: 12}
@@ -129,6 +135,11 @@ func TestWhichHostsAreARisk(t *testing.T) {
 		"approved until the end":  {until: lastNight},
 		"stopped later":           {until: lastNight, later: func(host m.ID) m.Command { return safety.StopPlacements{Subject: host} }},
 		"left later":              {until: lastNight, later: func(host m.ID) m.Command { return m.ChangeRoles{Person: host, Org: org} }},
+		"approved too late":       {risk: true, later: func(host m.ID) m.Command { return safety.Approve{People: []m.ID{host}, Checks: checks} }},
+		"recorded late": {later: func(host m.ID) m.Command {
+			return safety.Approve{People: []m.ID{host}, Checks: checks, On: lastNight - 40}
+		}},
+		"renewed later": {until: lastNight, later: func(host m.ID) m.Command { return safety.Approve{People: []m.ID{host}, Checks: checks} }},
 		"a stricter policy later": {until: lastNight, later: func(m.ID) m.Command {
 			policy := safety.UsualPolicy()
 			policy.Host |= policy.Driver
@@ -190,4 +201,41 @@ func TestANoShowOnlyCountsOnceSheIsKnownToBeHere(t *testing.T) {
 	expect.Contains(t, s.firstPage(aYear), "Too few people arrived in the last 24 months")
 	s.Do(s.lead, m.TickStep{Arrival: s.guests[0], Step: "induction", State: m.StepDone})
 	expect.Contains(t, s.firstPage(aYear), "arrived with no bed")
+}
+
+func TestAllPhonedMeansEveryGuest(t *testing.T) {
+	s := newScheme(t, 20)
+	s.moveIn(s.bookings)
+	s.wait(70)
+	for _, guest := range s.guests[1:] {
+		s.Do(s.lead, m.TickStep{Arrival: guest, Step: "checkin_1", State: m.StepDone})
+	}
+	for _, c := range []struct {
+		state m.StepState
+		want  string
+	}{{m.StepNotNeeded, "95% or more"}, {m.StepOpen, "95% or more"}, {m.StepDone, "100%"}} {
+		s.Do(s.lead, m.TickStep{Arrival: s.guests[0], Step: "checkin_1", State: c.state})
+		expect.Contains(t, s.firstPage(aYear), "phoned after arriving "+c.want)
+	}
+}
+
+func TestAFirstPaperComparesWithNothing(t *testing.T) {
+	s := newScheme(t, 8)
+	s.moveIn(s.bookings)
+	s.wait(70)
+	paper := strings.Join(s.pages(aYear), " ")
+	for _, words := range []string{"revious period", "£0", "Not due for anyone", "Nights by", "No shortage"} {
+		expect.Lacks(t, paper, words)
+	}
+	s.wait(365)
+	expect.Contains(t, s.firstPage(aYear), "Previous period")
+}
+
+func TestTheSafetySheetHasAnOpenIncident(t *testing.T) {
+	s := newScheme(t, 1)
+	s.Do(s.lead, safety.Report{Booking: s.bookings[0], Kind: safety.KindHome, Text: "No lock."})
+	paper, err := s.progress().BoardPaper(t.Context(), aYear)
+	expect.NoError(t, err)
+	i := slices.IndexFunc(paper.Sections, func(s report.Section) bool { return s.Heading == "Guest safety" })
+	expect.Contains(t, fmt.Sprint(paper.Sections[i].Table.Rows), "Incidents still open")
 }

@@ -31,7 +31,7 @@ func (r *risk) text() string { return r.topic + ": " + strings.Join(r.facts, " "
 // risks returns at most one risk of each kind, with safety and beds first.
 func (b *paper) risks() []risk {
 	all := []risk{
-		b.safetyRisk(), b.bedRisk(), b.supportRisk(), b.silenceRisk(), b.leaversRisk(), b.turnoverRisk(),
+		b.safetyRisk(), b.callsRisk(), b.bedRisk(), b.supportRisk(), b.silenceRisk(), b.leaversRisk(), b.turnoverRisk(),
 		b.stayRisk(), b.answersRisk(), b.assessmentRisk(), b.planRisk(), b.hiddenRisk(),
 	}
 	return slices.DeleteFunc(all, func(r risk) bool { return len(r.facts) == 0 })
@@ -73,7 +73,9 @@ func (b *paper) safetyRisk() risk {
 	if len(r.facts) > 0 {
 		r.ask = meetInPrivate
 	}
-	if f.WithUnapproved > 0 && !isSmall(f.Stayed) {
+	if b.exact && f.UnapprovedHosts > 0 {
+		r.add(outOf(f.UnapprovedHosts, f.HostsWithGuests, "host")+" had a guest without being approved.", hostsChecked)
+	} else if f.WithUnapproved > 0 && !isSmall(f.Stayed) {
 		r.add("At least one guest stayed with a host who was not approved.", hostsChecked)
 	}
 	return r

@@ -11,7 +11,7 @@ import (
 
 const safetyHeading = "Guest safety"
 
-const safetyNote = "Numbers of hosts and incidents are rounded to the nearest 5, and a star (*) means 1 to 7. " +
+const safetyNote = "Numbers of approved hosts and incidents are rounded to the nearest 5, and a star (*) means 1 to 7. " +
 	"A guest counts as feeling safe if they answered in the period and never said in it that they felt unsafe. " +
 	"If 1 to 7 guests felt unsafe, the paper gives only a minimum percentage, or a star."
 
@@ -49,7 +49,7 @@ func (p *Progress) readSafety(ctx context.Context, c periods) (s *guestSafety, e
 func (b *paper) safetyTopics() []topic {
 	s, t := b.safety, topic{name: "guest safety"}
 	recorded := func(f safety.Figures) bool {
-		return f != safety.Figures{Hosts: f.Hosts, Unanswered: f.Unanswered, Stayed: f.Stayed, WithUnapproved: f.WithUnapproved}
+		return f.ApprovedHosts > 0 || hasSafetyRecords(f)
 	}
 	switch {
 	case s == nil:
@@ -64,11 +64,20 @@ func (b *paper) safetyTopics() []topic {
 		if !b.printed { // without the number of all hosts, it can reassure wrongly
 			scope += " " + b.approvedHostsSentence(s.now.ApprovedHosts)
 		}
-		t.sections, t.notes = []report.Section{safetySection(scope, s.now, s.previous)}, []string{safetyNote}
+		section := safetySection(scope, s.now, s.previous)
+		if s.now.StillOpen > 0 && !b.printed { // a sheet of the workbook is read without the paragraphs
+			section.Table.Rows = append(section.Table.Rows, textCells("Incidents still open on "+b.Today.Long(), "At least one", ""))
+		}
+		b.dropEmptyPrevious(section.Table, 2)
+		t.sections, t.notes = []report.Section{section}, []string{safetyNote}
 	case s.org != "":
 		t.name += " at " + b.Name(s.org)
 	}
 	return []topic{t}
+}
+
+func hasSafetyRecords(f safety.Figures) bool {
+	return f.Opened+f.Closed+f.Guests+f.Unread+f.StillOpen+f.UnreadIncidents > 0
 }
 
 // safetySection has no number of all hosts, open incidents or guests who answered, so nothing can be subtracted.
@@ -117,10 +126,7 @@ func feltSafe(f safety.Figures) report.Cell {
 	case unsafe == 0:
 		return report.Percent(100)
 	case !isSmall(unsafe):
-		if percent, _, _ := (Share{due: f.Guests, received: f.FeltSafe}).Percent(); percent == 100 { // which would say that nobody felt unsafe
-			return report.Text("95% or more")
-		}
-		return Share{due: f.Guests, received: f.FeltSafe}.Cell()
+		return Share{due: f.Guests, received: f.FeltSafe}.strictCell()
 	}
 	fewest := spanOf(publishCount(f.Guests)).low
 	safe := fewest - spanOf(marketplace.FigureWithheld).high

@@ -5,7 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/feature/support"
 	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -51,30 +53,51 @@ func (c *Cover) orgsWith(is func(Share) bool) []string {
 
 // supportRisk has the same words for every organisation, because a share that only may be low can be the lowest.
 func (b *paper) supportRisk() risk {
+	r, low := risk{topic: "Support", major: true, subject: "support for arrivals"}, "low"+b.unlessExact(", or may be,")
 	orgs := b.cover.orgsWith(Share.isRisk)
-	if len(orgs) == 0 {
-		return risk{}
+	inYear := slices.DeleteFunc(b.year.orgsWith(Share.isRisk), func(org string) bool { return slices.Contains(orgs, org) })
+	if slices.ContainsFunc(slices.Concat(b.cover.Orgs, b.year.Orgs), b.mayBeLowOnBeds) {
+		low = "low, or may be,"
 	}
 	slices.SortStableFunc(orgs, func(x, y string) int { return b.cover.lowSteps(y) - b.cover.lowSteps(x) })
 	var names []string
 	for _, org := range orgs {
 		names = append(names, b.Name(org)+" ("+plural.Of(b.cover.lowSteps(org), "step")+")")
 	}
-	fact := "Recorded support is low, or may be, at " + plural.And(names) + "."
-	return risk{topic: "Support", facts: []string{fact}, major: true, subject: "support for arrivals"}
+	if names != nil {
+		r.facts = append(r.facts, "Recorded support is "+low+" at "+plural.And(names)+".")
+	}
+	if len(inYear) > 0 { // a quarter has so few arrivals that it can hide the weakest trust
+		r.facts = append(r.facts, "Over the 12 months to "+(b.periods.now.To-1).Long()+", recorded support is "+low+" at "+b.allNames(inYear)+".")
+	}
+	return r
+}
+
+// mayBeLowOnBeds is about the one share that an internal paper does not give exactly.
+func (b *paper) mayBeLowOnBeds(org string) bool {
+	return b.cover.Share(org, support.StepBed).FewOf()+b.year.Share(org, support.StepBed).FewOf() > 0
 }
 
 // hiddenRisk stops a star, or silence, being read as good news. It does not depend on what is hidden.
 func (b *paper) hiddenRisk() risk {
 	r := risk{topic: "Not known"}
-	if isSmall(b.arrivals()) {
+	orgs := b.cover.orgsWith(func(s Share) bool { return !s.exact && isSmall(s.due) })
+	switch {
+	case b.exact && isSmall(b.arrivals()):
+		r.facts = append(r.facts, "Too few people arrived to show whether everyone had a bed. Ask the scheme’s lead in private.")
+	case b.exact && len(orgs) > 0:
+		r.facts = append(r.facts, "There are too few people to show confirmed beds at "+b.someNames(orgs)+".")
+	case isSmall(b.arrivals()):
 		r.facts = append(r.facts, "So few people arrived that some risks cannot be shown without "+
 			"identifying someone. Ask the scheme’s lead about beds, right to rent checks and support.")
-	} else if orgs := b.cover.orgsWith(func(s Share) bool { return isSmall(s.due) }); len(orgs) > 0 {
+	case len(orgs) > 0:
 		r.facts = append(r.facts, "There are too few people to show some support at "+b.someNames(orgs)+", so it could be low.")
 	}
-	if s := b.safety; s != nil && isSmall(s.now.Stayed) {
+	if s := b.safety; s != nil && isSmall(s.now.Stayed) && !b.exact {
 		r.add("There were too few guests"+b.only(s.org)+" to say whether every host was approved.", hostsChecked)
+	}
+	if b.exact && isPositive(b.periods.now.ledger.NightsIn(marketplace.SupplyNotRecorded)) {
+		r.add("Some imported stays have no known room or host, so Settle cannot say whether their hosts were approved.", hostsChecked)
 	}
 	if b.cover.hasUnknown() {
 		r.facts = append(r.facts, unknownPickups)

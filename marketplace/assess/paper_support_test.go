@@ -82,3 +82,30 @@ func TestEverySmallCountOfSupportGivesTheSamePaper(t *testing.T) {
 		}
 	}
 }
+
+func TestAQuartersRiskNamesATrustThatIsLowOverTheYear(t *testing.T) {
+	var s source
+	s.supported("A", 7, 8)
+	s.supported("B", 0, 6)
+	s.add(6, "B", 5, 10, missed)
+	s.add(20, "C", 13, 10, missed)
+	s.add(20, "D", 0, 10, missed)
+	expect.Contains(t, opening(s.paper(t, 3)), "Support: Recorded support is low, or may be, at A (1 step). "+
+		"Over the 12 months to 31 December 2026, recorded support is low, or may be, at B.\n")
+}
+
+func TestEverySmallCountOverTheYearGivesTheSameRisk(t *testing.T) {
+	risk := func(inQuarter, earlier int) string {
+		var s source
+		s.supported("A", inQuarter, 6)
+		s.add(earlier, "A", 5, 10, met)
+		s.add(6-earlier, "A", 5, 10, missed)
+		return s.paper(t, 3).Sections[0].Paragraphs[0]
+	}
+	expect.Contains(t, risk(1, 0), "Over the 12 months")
+	for inQuarter := 1; inQuarter <= 6; inQuarter++ {
+		for earlier := range 8 - inQuarter {
+			expect.Equal(t, risk(inQuarter, earlier), risk(1, 0))
+		}
+	}
+}

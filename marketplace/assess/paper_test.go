@@ -151,3 +151,28 @@ func TestANewerSurveyDoesNotHideTurnover(t *testing.T) {
 	expect.Contains(t, opening(r), "at A was 30% in the year ending in 2026")
 	expect.Contains(t, fmt.Sprint(rowsOf(r, "Workforce")), "[Feel safe to speak up 61.5%]")
 }
+
+func TestWholeQuartersKeepMonthlyPapersAlike(t *testing.T) {
+	var s source
+	dates := func(monthsLater int) string {
+		p, err := Read(t.Context(), &s, testNow.AddDate(0, monthsLater, 0))
+		expect.NoError(t, err)
+		r, err := p.BoardPaper(t.Context(), PaperPeriod{WholeQuarters: true})
+		expect.NoError(t, err)
+		return r.Subtitle
+	}
+	s.add(3, "A", 0, 10, met)
+	expect.Equal(t, dates(2), "1 January 2027 to 28 February 2027", "no whole quarter has nights")
+	s.add(20, "A", 2, 10, met)
+	expect.Equal(t, dates(1), "1 October 2026 to 31 December 2026")
+	expect.Equal(t, dates(2), dates(1))
+}
+
+func TestTheAverageRentIsExplainedOnce(t *testing.T) {
+	basedOn := func(source string) period {
+		whole := marketplace.NightsRow{Nights: 7, Average: 10000, AveragesFrom: source}
+		return period{ledger: report.Ledger{Whole: whole}, savingNotes: report.SavingNotes(whole, false)}
+	}
+	expect.Len(t, periods{now: basedOn("2026"), previous: basedOn("2026")}.earlierSavingNotes(), 0)
+	expect.Contains(t, periods{now: basedOn("2026"), previous: basedOn("2025")}.earlierSavingNotes()[0], "Source: 2025")
+}

@@ -14,6 +14,7 @@ type Share struct {
 	due, received int
 	optional      bool // for somebody, who is not counted
 	unknown       bool // for somebody, so nobody is counted
+	exact         bool // for a reader who may see small numbers
 }
 
 // Percent returns the share to the nearest 10%. It is not shown if nobody was due, or either count is small.
@@ -34,7 +35,7 @@ func (s Share) Percent() (percent int, orMore, shown bool) {
 // FewOf returns the number due, to the nearest 5, if it is 8 or more and only 1 to 7 people received the support.
 // Otherwise it returns zero. Any percentage, even a ceiling, would narrow down those counts.
 func (s Share) FewOf() int {
-	if isSmall(s.due) || !isSmall(s.received) {
+	if s.exact || isSmall(s.due) || !isSmall(s.received) {
 		return 0
 	}
 	return publishCount(s.due)
@@ -50,6 +51,8 @@ func (s Share) Cell() report.Cell {
 		return notTracked
 	case s.due == 0:
 		return notDue
+	case s.exact:
+		return report.Text(plural.Number(s.received) + " of " + plural.Number(s.due))
 	case s.FewOf() > 0:
 		return report.Text("Fewer than 8 of about " + plural.Number(s.FewOf()))
 	case !shown:
@@ -62,10 +65,21 @@ func (s Share) Cell() report.Cell {
 	return report.Percent(percent)
 }
 
+// strictCell is Cell for a figure whose 100% must mean everyone.
+func (s Share) strictCell() report.Cell {
+	if s.Cell() == report.Percent(100) && s.received < s.due {
+		return report.Text("95% or more")
+	}
+	return s.Cell()
+}
+
 // bounds returns the percentages that the cell could mean. Rankings and risks use only these, so they reveal nothing more.
 func (s Share) bounds() (least, most float64) {
 	percent, orMore, shown := s.Percent()
 	switch {
+	case s.exact && s.due > 0:
+		least = 100 * float64(s.received) / float64(s.due)
+		return least, least
 	case s.FewOf() > 0:
 		return 0, 100 * float64(spanOf(marketplace.FigureWithheld).high) / float64(spanOf(s.FewOf()).low)
 	case !shown:
@@ -90,7 +104,12 @@ func (s Share) isBehind(other Share) bool {
 }
 
 // isLow reports whether every share that the cell could mean is low.
-func (s Share) isLow() bool { return s.atMost() <= support.LowPercent+5 }
+func (s Share) isLow() bool {
+	if s.exact {
+		return support.Count{Due: s.due, Received: s.received}.Low()
+	}
+	return s.atMost() <= support.LowPercent+5
+}
 
 // isRisk also includes "Fewer than 8 of about 10", which could be 1 of 12 or 7 of 8.
 func (s Share) isRisk() bool { return s.isLow() || s.FewOf() > 0 }

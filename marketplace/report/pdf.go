@@ -143,7 +143,7 @@ func (p *pdf) remainder() {
 	}
 }
 
-// marks says in the top margin whether the report is made up, or private.
+// marks says in the top margin whether the report is made up, and whether it is internal or private.
 func (p *pdf) marks() {
 	const top, height = 6.0, 6.0
 	p.SetXY(pageMargin, top)
@@ -153,29 +153,26 @@ func (p *pdf) marks() {
 		p.CellFormat(p.GetStringWidth(PracticeMark)+2*cellPad, height, PracticeMark, "", 0, "C", true, 0, "")
 		p.SetX(p.GetX() + 2*cellPad)
 	}
-	if p.report.Private {
+	if p.report.Internal {
+		size := 10.0
+		if p.report.Practice { // both marks share the line
+			size = 8
+		}
+		p.font("B", size, colourRed)
+		p.draw(colourRed)
+		p.SetLineWidth(0.4)
+		p.CellFormat(0, height, p.report.Mark(), "1", 0, "C", false, 0, "")
+	} else if p.report.Private {
 		p.font("B", bodySize, colourQuiet)
 		p.CellFormat(0, height, privateMark, "", 0, "L", false, 0, "")
 	}
 	p.SetXY(pageMargin, pageMargin)
 }
 
-// head writes the mark of an internal report, and the title from the second
-// page on.
+// head writes the marks, and the title from the second page on.
 func (p *pdf) head() {
 	y := pageMargin
 	p.marks()
-	if p.report.Internal {
-		if p.report.Practice || p.report.Private {
-			y += 7
-		}
-		p.SetXY(pageMargin, y-9)
-		y += 2
-		p.font("B", 10, colourRed)
-		p.draw(colourRed)
-		p.SetLineWidth(0.4)
-		p.CellFormat(p.width(), 6.5, InternalMark, "1", 0, "C", false, 0, "")
-	}
 	if p.PageNo() > 1 {
 		p.SetXY(pageMargin, y)
 		p.font("", 8.5, colourQuiet)

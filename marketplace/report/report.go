@@ -14,6 +14,14 @@ import (
 // InternalMark appears on every page, sheet and row of a report whose small numbers are not suppressed.
 const InternalMark = "Internal: contains small numbers. Do not share."
 
+// Mark returns the warning that every page of an internal report has.
+func (r Report) Mark() string {
+	if r.Private {
+		return InternalMark + " No host should read this."
+	}
+	return InternalMark
+}
+
 // SuppressionNote explains the stars and the rounding of a published report.
 const SuppressionNote = "A star (*) replaces a figure that could identify someone. " +
 	"Counts of 1 to 7 people are hidden, as are nights and amounts of money that cover fewer than 8 people. " +
@@ -48,7 +56,7 @@ type Report struct {
 	From string
 
 	Practice bool // a PDF or web page carries [PracticeMark]
-	Private  bool // a PDF or web page says that it is for a private meeting
+	Private  bool // a PDF or web page says that it is for a private meeting. If it is internal, its mark warns about hosts instead
 	Pages    int  // if above 0, a PDF that would be longer has closer rows, and splits its tables
 }
 

@@ -47,12 +47,36 @@ func (l Ledger) NightsIn(supply string) Cell {
 func (l Ledger) InStaffHomes() Cell {
 	nights := l.NightsIn(marketplace.SupplyHome.String())
 	switch {
-	case nights == Suppressed(), l.NightsIn(marketplace.SupplyNotRecorded) == Int(0):
+	case nights == Suppressed():
+		return l.fewestInStaffHomes()
+	case l.NightsIn(marketplace.SupplyNotRecorded) == Int(0):
 		return nights
 	case nights == Int(0):
 		return Text(NotKnown)
 	}
 	return Text("At least " + nights.String())
+}
+
+// fewestInStaffHomes gives a minimum for nights that are only hidden because they would reveal a small remainder. It stays
+// well below what a reader can work out from the total, so that the remainder could be a whole month's stay.
+func (l Ledger) fewestInStaffHomes() Cell {
+	const step, margin = 100, 30
+	var home marketplace.NightsRow
+	hidden := 0
+	for _, row := range l.Supply {
+		if row.Supply == marketplace.SupplyHome.String() {
+			home = row
+		}
+		if l.NightsIn(row.Supply) == Suppressed() {
+			hidden += row.Nights
+		}
+	}
+	_, total, _ := l.Published()
+	fewest := min(home.Nights, hidden-margin) / step * step
+	if fewest <= 0 || traceable(home).People < smallest || total.Nights == Suppressed() {
+		return Suppressed()
+	}
+	return Text("At least " + Int(int64(fewest)).String())
 }
 
 // MayShowSupply reports whether the nights in staff homes can be given beside the rows. Beside a university's row, for

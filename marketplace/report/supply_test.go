@@ -27,8 +27,9 @@ func bySupply(guests [4]int) (l report.Ledger) {
 
 func TestNightsInStaffHomes(t *testing.T) {
 	for guests, want := range map[[4]int]string{
-		{}: "0", {2}: "*", {5}: "50", {0, 5}: "0", {4, 1}: "*", {20, 1}: "*", {20, 8}: "200", {20, 4, 4}: "200",
+		{}: "0", {2}: "*", {5}: "50", {0, 5}: "0", {4, 1}: "*", {20, 8}: "200", {20, 4, 4}: "200",
 		{20, 0, 0, 8}: "At least 200", {0, 0, 0, 8}: "Not known",
+		{20, 1}: "At least 100", {20, 3}: "At least 200", {60, 1}: "At least 500", {11, 1}: "*", {20, 30, 1}: "At least 100",
 	} {
 		expect.Equal(t, bySupply(guests).InStaffHomes().String(), want, guests)
 	}
@@ -61,4 +62,12 @@ func TestStaffHomesAreNotGivenBesideOrganisations(t *testing.T) {
 	expect.Contains(t, fmt.Sprint(report.Nights(l).Sections), "staff homes: 200.")
 	l.By = marketplace.ByHostOrg
 	expect.Lacks(t, fmt.Sprint(report.Nights(l).Sections), "staff homes")
+}
+
+func TestAFewGuestsInStaffHomesGetNoMinimum(t *testing.T) {
+	l := bySupply([4]int{3, 20})
+	l.Supply[0].Nights += 300
+	l.Whole.Nights += 300
+	l.Rows[0] = l.Whole
+	expect.Equal(t, l.InStaffHomes().String(), "*")
 }

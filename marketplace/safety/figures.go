@@ -1,6 +1,7 @@
 package safety
 
 import (
+	"cmp"
 	"slices"
 
 	"settle.example/settle/marketplace"
@@ -25,6 +26,8 @@ type Figures struct {
 	UnreadIncidents int // opened in the period or still open, and not passed on to this computer
 
 	Stayed, WithUnapproved int // guests, and those of them whose host had no approval that lasted until their last night
+
+	HostsWithGuests, UnapprovedHosts int // the hosts of those guests, and those of them who lacked that approval for any stay
 }
 
 // FiguresOf counts approvals, incidents and guests' answers. Only a coordinator or a lead of the trust may ask.
@@ -125,10 +128,16 @@ func (c *counter) countStays() {
 	lodgings, err := index.Lodgings(marketplace.Range{From: c.period.Days.From, To: min(c.period.Days.To, c.today)})
 	c.found(err)
 	unanswered, homes := map[marketplace.ID]bool{}, map[marketplace.ID]bool{}
-	withUnapproved := map[marketplace.ID]bool{} // has every guest
+	withUnapproved := map[marketplace.ID]bool{}  // has every guest
+	unapprovedHosts := map[marketplace.ID]bool{} // has every host
 	for _, l := range lodgings {
 		if c.coversOrg(l.GuestOrg) {
-			withUnapproved[l.Guest] = withUnapproved[l.Guest] || l.InHome && !c.wasApproved(l.Host, min(l.Leaves, c.today)-1)
+			unapproved := l.InHome && !c.wasApproved(l.Host, min(l.Leaves, c.today)-1)
+			withUnapproved[l.Guest] = withUnapproved[l.Guest] || unapproved
+			if l.InHome {
+				host := cmp.Or(c.merges().Kept(l.Host), l.UnclaimedHome)
+				unapprovedHosts[host] = unapprovedHosts[host] || unapproved
+			}
 		}
 		if _, known := c.unsafe[l.Guest]; !known && !l.Imported && c.coversOrg(l.GuestOrg) {
 			unanswered[l.Guest] = true
@@ -143,17 +152,26 @@ func (c *counter) countStays() {
 		c.figures.Stayed++
 		addIf(&c.figures.WithUnapproved, unapproved)
 	}
+	for _, unapproved := range unapprovedHosts {
+		c.figures.HostsWithGuests++
+		addIf(&c.figures.UnapprovedHosts, unapproved)
+	}
 }
 
-// wasApproved reports whether a host's approval lasted until a night. Withdrawing a check undoes that, but a stop does
-// not. Nor does moving house, changing trust or a new policy after that night.
+// wasApproved reports whether a host's approval covered a night. Withdrawing a check undoes that, but a stop does
+// not. Nor does renewing it, moving house, changing trust or a new policy after that night.
 func (c *counter) wasApproved(host marketplace.ID, night marketplace.Date) bool {
 	var next *marketplace.MemberChecked
 	var replacedOn marketplace.Date
+	applies := true
 	for _, e := range slices.Backward(c.checked[c.merges().Kept(host)]) {
 		f := e.Fact.(*marketplace.MemberChecked)
-		applies := next == nil || replacedOn > night && (next.Policy != f.Policy || next.Org != f.Org)
-		if applies && lastHostingDay(f) >= night {
+		until := lastHostingDay(f)
+		if next != nil {
+			renewed := applies && lastHostingDay(next) >= until
+			applies = renewed || replacedOn > night && (next.Policy != f.Policy || next.Org != f.Org)
+		}
+		if checkedInTime := until <= expiryOf(night); applies && checkedInTime && until >= night {
 			return true
 		}
 		next, replacedOn = f, e.Clock.Instant().Date()

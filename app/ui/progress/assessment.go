@@ -28,6 +28,9 @@ func (s *screen) assessmentParts() []fyne.CanvasObject {
 	for _, standing := range s.progress.Assessment(s.org, list) {
 		rows = append(rows, s.answerRow(list, standing))
 	}
+	if len(s.cover.People()) > 0 { // the figures beside the answers are exact
+		actions = append(actions, xwidget.NewTag(look.Neutral, "Do not share"))
+	}
 	if s.progress.Leads(s.org) {
 		actions = append(actions, ui.CompactButton(xwidget.Secondary, "Enter answers", func() { s.editAnswers(list) }))
 	}
@@ -54,7 +57,7 @@ func (s *screen) answerRow(list assess.List, a assess.Standing) fyne.CanvasObjec
 }
 
 func (s *screen) figuresBeside(item assess.Item, separator string) string {
-	return strings.Join(s.progress.FiguresBeside(s.org, item, s.cover), separator)
+	return strings.Join(s.progress.FiguresBeside(s.org, item, s.cover.OnScreen()), separator)
 }
 
 func (s *screen) editAnswers(list assess.List) {

@@ -30,6 +30,7 @@ func (s *screen) figuresParts() []fyne.CanvasObject {
 	if charts := chartsOf(years); len(charts) > 0 {
 		parts = append(parts, xwidget.Columns(2, 420, look.Space16, charts...))
 	}
+	parts = append(parts, trendChart("Staff survey", years, surveyLines, surveyResult)...) // its key needs the whole width
 	for _, y := range slices.Backward(years) {
 		var actions []fyne.CanvasObject
 		if leads {
@@ -92,8 +93,7 @@ func chartsOf(years []assess.Year) []fyne.CanvasObject {
 	return slices.Concat(
 		trendChart("Turnover", years, trainedLines, rateOf(assess.Leavers)),
 		yearChart("Turnover by staff group", years[len(years)-1], groupBars, rateOf(assess.Leavers)),
-		trendChart("Progression", years, trainedLines, rateOf(assess.Promoted)),
-		trendChart("Staff survey", years, surveyLines, surveyResult))
+		trendChart("Progression", years, trainedLines, rateOf(assess.Promoted)))
 }
 
 func yearChart(title string, y assess.Year, bars []assess.Choice, value percentOf) []fyne.CanvasObject {

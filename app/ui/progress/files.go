@@ -3,9 +3,7 @@ package progress
 import (
 	"context"
 	"errors"
-	"io"
 	"path/filepath"
-	"strconv"
 
 	"fyne.io/fyne/v2"
 
@@ -13,76 +11,10 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/feature/period"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assess"
 	"settle.example/settle/marketplace/intake"
-	"settle.example/settle/marketplace/report"
 )
-
-var paperWriters = map[string]func(io.Writer, report.Report) error{
-	"pdf": report.WritePDF, "html": report.WriteHTML, "xlsx": report.WriteXLSX,
-}
-
-func (s *screen) askForPaper() {
-	format := xwidget.NewRadioGroup([]xwidget.Option{
-		{Value: "pdf", Label: "PDF", Note: "to print or send"},
-		{Value: "html", Label: "Web page", Note: "designed for screen readers"},
-		{Value: "xlsx", Label: "Excel workbook", Note: "also has the checklists and evidence"},
-	}, nil)
-	format.SetValue("pdf")
-	today := marketplace.DateOf(s.desk.Now())
-	dates := selectOf("Let Settle choose", periodChoices(today), s.route.Get("period"))
-	content := xwidget.VBox(look.Space16,
-		muted("The board paper covers every organisation in your system. "+
-			"Its safety figures only cover your own trust, unless you are a coordinator. "+
-			"Small numbers are hidden, but comparing papers whose dates overlap can reveal them. "+
-			"If the paper mentions an incident, keep it to a private meeting. A host could work out who was reported. "+
-			"Before you share the paper, check it against earlier ones and read the evidence and pledges."),
-		xwidget.NewField("Format", "", format), xwidget.NewField("Period", "The paper covers whole months, up to the end "+
-			"of last month.", dates))
-	s.desk.Dialog("Create board paper", content, cancel, ui.Verb{Text: "Choose where to save", Kind: xwidget.Primary, Do: func() bool {
-		s.savePaper(format.Value(), paperPeriod(dates.Value(), today))
-		return true
-	}})
-}
-
-// paperPeriod returns the whole months for one of [periodChoices].
-func paperPeriod(key string, today marketplace.Date) assess.PaperPeriod {
-	switch days := period.Days(key, today); key {
-	case period.All:
-		return assess.PaperPeriod{SinceStart: true}
-	case period.LastQuarter:
-		return assess.PaperPeriod{Months: 3, Before: days.To}
-	case period.ThisYear, period.LastYear:
-		return assess.PaperPeriod{Year: days.From}
-	case period.Recent:
-		return assess.PaperPeriod{Months: 12}
-	}
-	months, _ := strconv.Atoi(key) // zero lets the paper choose
-	return assess.PaperPeriod{Months: months}
-}
-
-func (s *screen) savePaper(format string, months assess.PaperPeriod) {
-	now := s.desk.Now()
-	name := "board-paper-" + marketplace.DateOf(now).String() + "." + format
-	file := deskwork.File{Title: "Save the board paper", Name: name, What: "The board paper"}
-	file.Save(s.desk, func(ctx context.Context, path string) error {
-		p, err := assess.Read(ctx, s.data, now)
-		if err != nil {
-			return err
-		}
-		create := p.BoardPaper
-		if format == "pdf" || format == "html" {
-			create = p.PrintedPaper
-		}
-		paper, err := create(ctx, months)
-		if err != nil {
-			return err
-		}
-		return ui.WriteWhole(ctx, path, file.What, func(w io.Writer) error { return paperWriters[format](w, paper) })
-	})
-}
 
 func (s *screen) saveTemplate() {
 	year := s.desk.Now().Year()

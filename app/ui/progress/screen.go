@@ -192,7 +192,7 @@ func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "Support", Body: "Each figure counts the people who were due that support, including any who have since left. " +
 			"A bed, pickup or buddy counts once it is arranged. Support that your scheme does not track has no row. " +
-			"Leads and coordinators see exact figures. Other members and the board paper get rounded ones. " +
+			"Leads and coordinators see exact figures. Other members and the ordinary board paper get rounded ones. " +
 			"Other trusts’ leads cannot see wishes for a mentor. Only a trust’s own leads can count its medical support workers."},
 		{Heading: "Self-assessment", Body: "Leads can enter answers for their own organisation. " +
 			"Coordinators can enter them for any organisation. Settle keeps earlier answers to show what has changed. " +

@@ -1,6 +1,7 @@
 package progress_test
 
 import (
+	"cmp"
 	"os"
 	"path/filepath"
 	"strings"
@@ -27,10 +28,11 @@ func TestAPilotOfTenAsEachRoleSeesIt(t *testing.T) {
 	}, w.Options()))
 	lead := w.Invite(coordinator, m.InvitePerson{Name: "Tom Price", Org: "RA2", Roles: m.RoleLead})
 	host := w.Invite(coordinator, m.InvitePerson{Name: "Joan Ede", Org: "RA2", Roles: m.RoleHost})
-	var last m.ID
+	var first, last m.ID
 	for i := range 10 {
 		facts := m.ArrivalFacts{Org: "RA2", Group: "msw", At: m.InstantOf(w.Now.AddDate(0, 0, 1+i)), Airport: "LHR"}
 		last = w.Do(lead, m.RecordArrival{Facts: facts, Personal: m.Personal{Given: "Adaeze", Family: "Nwosu"}}).Began[0]
+		first = cmp.Or(first, last)
 		for _, step := range assess.CoverSteps {
 			if i < 3 || step.Key != "welcome_call" {
 				w.Do(lead, m.TickStep{Arrival: last, Step: step.Key, State: m.StepDone})
@@ -66,6 +68,14 @@ func TestAPilotOfTenAsEachRoleSeesIt(t *testing.T) {
 	uitest.Wants(t, d.Page(), "7 people who arrived", "Adaeze Nwosu", "Left on 1 May 2027")
 	uitest.All[*xwidget.Grid](d.Page())[0].OnActivated(6)
 	expect.Equal(t, d.Routes[len(d.Routes)-1], ui.ToID(ui.PageArrival, last))
+
+	doctors := ui.To(ui.PageProgress).Set("view", "assessment").Set("list", "doctors")
+	w.Do(lead, m.TickStep{Arrival: first, Step: "img_welcome", State: m.StepDone})
+	open(coordinator, doctors)
+	uitest.Wants(t, d.Page(), "Recorded as done: 1 of 10", "Do not share")
+	open(host, doctors)
+	uitest.Wants(t, d.Page(), "Recorded as done: fewer than 8 of about 10 arrivals")
+	uitest.Lacks(t, d.Page(), "Do not share")
 
 	open(lead, page)
 	uitest.Wants(t, d.Page(), "Mentor, if wanted", "0 of 10 recorded as registered")

@@ -100,6 +100,13 @@ func (r *Record) steps() (Person, error) {
 	if r.Arrival.Closed && (r.foundHome() || p.Unhoused == r.until()) {
 		p.Unhoused = 0
 	}
+	if in, stopped := withoutStops(in); stopped {
+		if j, err = marketplace.JourneyOf(in); err != nil {
+			return Person{}, err
+		}
+		p.Steps = slices.Concat(slices.DeleteFunc(p.Steps, func(s Step) bool { return s.Key != StepBed }),
+			slices.DeleteFunc(Of(&j, r.until()).Steps, func(s Step) bool { return s.Key == StepBed }))
+	}
 	p.Guest = slices.ContainsFunc(r.Beds, isStay)
 	pickup, err := r.outsidePickup(j.Step(stepPickup))
 	if pickup != NotDue {
@@ -109,6 +116,23 @@ func (r *Record) steps() (Person, error) {
 }
 
 const stepPickup = "pickup_arranged"
+
+// StepBed is the only step that a stop can lower, because a stopped room is no bed. Other support was still arranged, and
+// its figures must not show that someone was stopped.
+const StepBed = "bed_confirmed"
+
+func withoutStops(in marketplace.JourneyInput) (_ marketplace.JourneyInput, stopped bool) {
+	in.Beds, in.Pairings = slices.Clone(in.Beds), slices.Clone(in.Pairings)
+	for i, b := range in.Beds {
+		stopped = stopped || b.Stopped
+		in.Beds[i].Stopped, in.Beds[i].StoppedOn = false, 0
+	}
+	for i, h := range in.Pairings {
+		stopped = stopped || h.Stopped
+		in.Pairings[i].Stopped = false
+	}
+	return in, stopped
+}
 
 // outsidePickup says whether a colleague or taxi was there for someone who has landed. Their journey has that as not needed,
 // like making their own way.

@@ -87,7 +87,7 @@ func Of(j *marketplace.Journey, until marketplace.Date) Person {
 	}
 	bed := "bed_booked"
 	if j.Step(bed) == nil { // a trust can switch it off
-		bed = "bed_confirmed"
+		bed = StepBed
 	}
 	p.NoBed = p.Outcome(bed) == Missed || p.Outcome(bed) == Received && bedCameLate(j)
 	if home := j.Step("next_home"); home != nil && !home.Answered() && j.StayEnds <= until {

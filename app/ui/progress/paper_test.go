@@ -1,0 +1,51 @@
+package progress_test
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/accesslog"
+)
+
+func TestAPaperOfStarsOffersTheInternalOne(t *testing.T) {
+	const cancel, internal, ordinary = 0, 1, 2
+	for verb := range 3 {
+		d, show := openPage(t)
+		show("plan")
+		facts := m.ArrivalFacts{Org: "RA2", Group: "nurse", At: m.InstantOf(d.Time.AddDate(0, 0, 1)), Airport: "LHR"}
+		_, err := d.Do(m.RecordArrival{Facts: facts, Personal: m.Personal{Given: "Adaeze", Family: "Nwosu"}})
+		expect.NoError(t, err)
+		d.Time, d.Pick = d.Time.AddDate(0, 4, 0), filepath.Join(t.TempDir(), "paper.html")
+		uitest.Press(t, d, "Create board paper")
+		uitest.All[*xwidget.RadioGroup](lastDialog(d))[0].SetValue("html")
+		submit(d)
+		offer := d.Dialogs[len(d.Dialogs)-1]
+		expect.Equal(t, offer.Title, "Most figures will be hidden")
+		if verb != cancel {
+			offer.Verbs[verb].Do()
+		}
+		paper, _ := os.ReadFile(d.Pick)
+		expect.Equal(t, len(paper) > 0, verb != cancel)
+		expect.Equal(t, strings.Contains(string(paper), "No host should read this"), verb == internal)
+		expect.Equal(t, strings.Contains(string(paper), "So few people arrived"), verb == ordinary)
+		if verb == internal {
+			expect.Equal(t, d.Exports, []accesslog.Export{accesslog.OfReport(true)})
+		}
+	}
+}
+
+func TestOnlyACoordinatorIsOfferedAnInternalPaper(t *testing.T) {
+	for roles, ticks := range map[m.Roles]int{m.RoleCoordinator: 1, m.RoleLead: 0} {
+		d, show := openPage(t)
+		d.Person.Roles = roles
+		show("plan")
+		uitest.Press(t, d, "Create board paper")
+		expect.Len(t, uitest.All[*xwidget.CheckBox](lastDialog(d)), ticks)
+	}
+}

@@ -1,0 +1,153 @@
+package assess_test
+
+import (
+	"context"
+	"fmt"
+	"math/rand/v2"
+	"strings"
+	"testing"
+
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/assess"
+	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/report"
+	"settle.example/settle/marketplace/safety"
+)
+
+var anInternalYear = assess.PaperPeriod{Months: 12, Internal: true}
+
+func TestAnInternalPaperTellsACarelessSchemeFromACarefulOne(t *testing.T) {
+	risks := []string{"2 of 5 hosts had a guest without being approved", "No first call is recorded for 2 of 5 guests"}
+	for cared, careless := range map[int]bool{5: false, 3: true} {
+		s := newScheme(t, 5)
+		s.Do(s.lead, safety.Approve{People: s.hosts[:cared], Checks: safety.UsualPolicy().Host})
+		s.moveIn(s.bookings)
+		for _, guest := range s.guests[:cared] {
+			s.Do(s.lead, m.TickStep{Arrival: guest, Step: "checkin_1", State: m.StepDone})
+		}
+		s.wait(70)
+		s.Do(s.coordinator, safety.StopPlacements{Subject: s.hosts[0]})
+		pages := s.pages(anInternalYear)
+		for _, risk := range risks {
+			expect.Equal(t, strings.Contains(pages[0], risk), careless, pages[0])
+		}
+		for _, want := range []string{
+			"140 nights in staff homes 5 guests, and 5 hosts", "whoever pays it £1,800.00", "Recorded support is low at",
+			fmt.Sprintf("approved during the stay %d of 5 Guests phoned after arriving %[1]d of 5", cared),
+		} {
+			expect.Contains(t, pages[0], want)
+		}
+		for _, page := range pages {
+			expect.Contains(t, page, report.InternalMark+" No host should read this.")
+			expect.Lacks(t, page, "Holt")
+			expect.Lacks(t, page, "Kurian")
+		}
+		expect.Contains(t, strings.Join(pages, " "), "Confirmed bed * Airport pickup 0 of 5")
+	}
+}
+
+func TestOnlyACoordinatorCreatesAnInternalPaper(t *testing.T) {
+	s := newScheme(t, 1)
+	p, err := assess.Read(t.Context(), s.lead, s.Now)
+	expect.NoError(t, err)
+	_, err = p.BoardPaper(t.Context(), anInternalYear)
+	expect.Equal(t, m.CodeOf(err), m.NotAllowed)
+}
+
+func TestAnInternalPaperLeavesTheNextOneOrdinary(t *testing.T) {
+	s := newScheme(t, 2)
+	s.moveIn(s.bookings)
+	s.wait(70)
+	p := s.progress()
+	before := papers(t, p, aYear)
+	papers(t, p, anInternalYear)
+	expect.Equal(t, papers(t, p, aYear), before)
+}
+
+func TestWhenAPaperIsMostlyStars(t *testing.T) {
+	for guests, want := range map[int]bool{0: false, 5: true, 8: false} {
+		s := newScheme(t, guests)
+		s.moveIn(s.bookings)
+		s.wait(70)
+		hidden, err := s.progress().MostlyHidden(t.Context(), aYear)
+		expect.NoError(t, err)
+		expect.Equal(t, hidden, want, guests)
+	}
+}
+
+// papers returns all the words of the long paper and the printed one.
+func papers(t *testing.T, p *assess.Progress, period assess.PaperPeriod) string {
+	var words strings.Builder
+	for _, create := range []func(context.Context, assess.PaperPeriod) (report.Report, error){p.BoardPaper, p.PrintedPaper} {
+		paper, err := create(t.Context(), period)
+		expect.NoError(t, err)
+		expect.NoError(t, report.WriteTable(&words, paper))
+	}
+	return words.String()
+}
+
+// randomScheme is the same for the same seed. It also returns the people who could be stopped.
+func randomScheme(t *testing.T, seed uint64) (s *scheme, stoppable []m.ID) {
+	random := rand.New(rand.NewPCG(seed, 0))
+	s = newScheme(t, 2+random.IntN(9))
+	stoppable = append(stoppable, s.hosts...)
+	often := func() bool { return random.IntN(4) > 0 }
+	var arrived []m.ID
+	for i, guest := range s.guests {
+		if often() {
+			s.Do(s.lead, safety.Approve{People: s.hosts[i : i+1], Checks: safety.UsualPolicy().Host})
+		}
+		if often() {
+			buddy := m.PersonOf(s.Do(s.coordinator, m.InvitePerson{Name: fmt.Sprintf("%cvy Kind", 'A'+i), Org: org, Roles: m.RoleVolunteer}).Refs[0])
+			offer := s.Do(s.lead, m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferBuddy, Volunteer: buddy, Capacity: 1}}).Began[0]
+			s.Do(s.lead, m.AnswerPairing{Pairing: s.Do(s.lead, m.AskVolunteer{Offer: offer, Arrival: guest}).Began[0], Accept: true})
+			stoppable = append(stoppable, buddy)
+		}
+		if often() {
+			arrived = append(arrived, s.bookings[i])
+		}
+	}
+	s.moveIn(arrived)
+	for _, guest := range s.guests {
+		for _, step := range []string{"checkin_1", "welcome_call", m.StepPack, "induction"} {
+			if often() {
+				s.Do(s.lead, m.TickStep{Arrival: guest, Step: step, State: m.StepDone})
+			}
+		}
+	}
+	return s, stoppable
+}
+
+func TestAnInternalPaperSaysNoMoreAboutAnswersIncidentsOrStops(t *testing.T) {
+	matches := 0
+	for seed := range expect.Rounds(uint64(40)) {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			internalFor := map[string]string{}
+			for variant := range uint64(3) {
+				s, stoppable := randomScheme(t, seed)
+				random := rand.New(rand.NewPCG(seed, 1+variant))
+				booking := func() m.ID { return s.bookings[random.IntN(len(s.bookings))] }
+				for range 1 + random.IntN(len(s.bookings)) {
+					safe := []m.Wish{m.WishYes, m.WishYes, m.WishNo}[random.IntN(3)]
+					s.Do(s.lead, safety.Answers{Booking: booking(), From: m.SideGuest, Safe: safe, Going: safety.GoingOK, Again: safe})
+				}
+				for range 1 + random.IntN(3) {
+					s.Do(s.lead, safety.Report{Booking: booking(), Kind: safety.KindHome, Text: "No lock."})
+				}
+				s.Now, s.Tick = markettest.Start.AddDate(0, 0, 27+40*int(seed%2)), 0 // during the stays, or after them
+				for range 4 {
+					p := s.progress()
+					ordinary, internal := papers(t, p, aYear), papers(t, p, anInternalYear)
+					if earlier, seen := internalFor[ordinary]; seen {
+						matches++
+						expect.Equal(t, internal, earlier)
+					}
+					internalFor[ordinary] = internal
+					s.Do(s.coordinator, safety.StopPlacements{Subject: stoppable[random.IntN(len(stoppable))]})
+				}
+			}
+		})
+	}
+	expect.AtLeast(t, matches, 10)
+}

@@ -112,7 +112,7 @@ func (c *figuresShowCmd) Run(e *env) error {
 
 type figuresSetCmd struct {
 	Year           figuresYear `required:"" placeholder:"YEAR" help:"The year that the figures cover, such as 2025/26. You can also enter just the end year, such as 2026."`
-	Group          string      `default:"all" help:"The group that the figures cover. Enter all, a staff group (nursing, medical, ahp, support, other) or where people trained (uk, overseas, unknown)."`
+	Group          string      `default:"all" help:"The group that the figures cover. Enter all, a staff group (nursing, medical, ahp, support, other) or where people trained (uk, overseas, unknown). Survey results can only be for all or overseas."`
 	Headcount      string      `placeholder:"N" help:"The average number of people in post."`
 	Leavers        string      `placeholder:"N" help:"The number of people who left."`
 	Reason         string      `help:"The main reason for leaving: pay, career, relocation, balance, treatment or other."`
@@ -137,6 +137,14 @@ func (c *figuresSetCmd) Run(e *env) error {
 	}
 	if y.Empty() && y.Source == "" {
 		return usageError{errors.New("enter at least one figure, like --headcount 420")}
+	}
+	if len(y.Survey) > 0 && group != assess.AllStaff && group != assess.TrainedOverseas {
+		e.say("The survey results have been left out, because Settle keeps one set for each year. " +
+			"Enter results for staff trained overseas (--group overseas), or for all staff.")
+		clear(y.Survey)
+		if y.Source = ""; y.Empty() {
+			return (&figuresShowCmd{c.ownOrgFlag}).Run(e)
+		}
 	}
 	return e.saveFigures(c.Org, []assess.Year{y}, false)
 }

@@ -246,7 +246,7 @@ func (e *env) showJourney(j *marketplace.Journey, key string) error {
 type tickArgs struct {
 	Arrival string `arg:"" help:"The ID of the arrival. You can enter just the first 6 characters. Separate several IDs with commas."`
 	Step    string `arg:"" help:"The step's name, as shown by settlectl journey."`
-	On      string `placeholder:"DATE" help:"The date. Default: today."`
+	On      string `placeholder:"DATE" help:"The date. Required for journey plan. Otherwise, the default is today."`
 }
 
 type (

@@ -227,6 +227,7 @@ var howToAnswer = map[string]string{
 	intake.AskSameEvent:  "To move an event instead of adding one, add --all same_event:LINE=yes. Leave out :LINE to answer for all other rows.",
 	intake.AskRentPeriod: "To choose the rent period, add --all rent_per=week. You can also use night, month or stay.",
 
+	intake.AskSupply:      "If the rooms are not in people’s homes, add --all supply=trust or --all supply=university. If you have already imported them, undo that import first.",
 	intake.AskSharedSpace: "If every guest will share a kitchen, bathroom or living room, add --all shared_space=yes.",
 	intake.AskFurnished:   "If every room is furnished, add --all furnished=yes.",
 	intake.AskPermission:  "If every host has told you that they have permission to let, add --all consents=yes.",

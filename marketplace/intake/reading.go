@@ -61,6 +61,9 @@ const (
 	AskPermission  = "consents"
 )
 
+// AskSupply is the field of Answers.All that gives the type of every room: "home", "trust" or "university".
+const AskSupply = "supply"
+
 // AskRenew is the field of Answers.All that says whether newer safety check dates replace a room's own: "yes" or "no".
 const AskRenew = "renew"
 

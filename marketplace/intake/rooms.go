@@ -90,6 +90,7 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 	p.isOwnExport = len(own) > 0
 	var takeWomen []int
 	hostNames := map[int]string{}
+	assumesHomes, hasHosts := false, false
 	alike, postcodes, byHost, keptReference := map[string]int{}, map[string]bool{}, false, false
 	err = p.gather(ctx, store, "room", func(source *Row) (*reader, marketplace.Command, [16]byte) {
 		r := newReader(t, read, RoomColumns, source)
@@ -108,6 +109,8 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 			return &r, c, c.Facts.Import
 		}
 		known := hosts != nil && hosts.link(&r, &c, o.Source, offered)
+		assumesHomes = assumesHomes || c.Facts.Supply == marketplace.SupplyHome
+		hasHosts = hasHosts || c.InHome || !c.Owner.IsZero()
 		if !c.Owner.IsZero() || r.gainsHost {
 			r.followUps = append(r.hostChecks(c.Owner, policy.Host), r.followUps...)
 		}
@@ -174,6 +177,10 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 	}
 	blocked.remarks(p)
 	p.askMonthly()
+	if assumesHomes && !hasHosts && !read.says(AskSupply) && p.New > 0 { // a listed room's type never changes
+		p.ask(AskSupply)
+		p.caution("Your list has no hosts and no type of room. Unless you choose a type, reports will count these rooms as staff homes.")
+	}
 	p.noteDrafts(hostNames)
 	if len(takeWomen) > 0 {
 		p.caution("Your list says that some rooms are for women (%s), so their listings will say “Women guests only”. "+

@@ -27,3 +27,15 @@ func TestEveryRowCanBePreviewedAndTheTimeIsNotCalledADate(t *testing.T) {
 	uitest.Press(t, desk, "Import 7 people")
 	expect.Len(t, w.ArrivalIDs(), 7)
 }
+
+func TestAResidenceIsAskedForItsType(t *testing.T) {
+	desk, _, s := put(t, "rooms")
+	s.(ui.Paster).Pasted("Room\tPostcode\tWeekly rent\nLodge room\tGU2 7XX\t98\n")
+	uitest.Wants(t, desk.Page(), "count these rooms as staff homes")
+	field := uitest.Find(desk.Page(), func(f *xwidget.Field) bool { return f.Label == "What type of rooms are these?" })
+	choose := field.Control.(*xwidget.Select)
+	expect.Equal(t, choose.Value(), "")
+	choose.OnChanged(xwidget.Option{Value: "trust"})
+	uitest.Lacks(t, desk.Page(), "count these rooms as staff homes", "Do the hosts have permission")
+	uitest.Wants(t, desk.Page(), "What type of rooms are these?")
+}

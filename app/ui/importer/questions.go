@@ -27,12 +27,20 @@ func (s *screen) selectForAll(label, hint, field, usual string, options []xwidge
 func (s *screen) roomQuestions() fyne.CanvasObject {
 	options := []xwidget.Option{{Label: "Not all, or not sure"}, {Value: "yes", Label: "Yes, for every room"}}
 	var fields []fyne.CanvasObject
+	isAsked := func(field string) bool {
+		return s.b.answers.All[field] != "" || s.plan != nil && slices.Contains(s.plan.Asks, field)
+	}
+	if isAsked(intake.AskSupply) {
+		fields = append(fields, s.selectForAll("What type of rooms are these?", "You cannot change this later", intake.AskSupply, "", []xwidget.Option{
+			{Value: "home", Label: "Staff homes"}, {Value: "trust", Label: "Trust rooms"}, {Value: "university", Label: "University rooms"},
+		}))
+	}
 	for _, q := range []struct{ field, label, hint string }{
 		{intake.AskSharedSpace, "Is there shared space?", "A kitchen, bathroom or living room"},
 		{intake.AskFurnished, "Are the rooms furnished?", "Your list does not say"},
 		{intake.AskPermission, "Do the hosts have permission to let?", "Only select Yes if they have all told you"},
 	} {
-		if s.b.answers.All[q.field] != "" || s.plan != nil && slices.Contains(s.plan.Asks, q.field) {
+		if isAsked(q.field) {
 			fields = append(fields, s.selectForAll(q.label, q.hint, q.field, "", options))
 		}
 	}

@@ -47,13 +47,21 @@ func CheckFolder(folder string) error {
 	return nil
 }
 
-// Save writes a file for each draft, and a page with all of them.
-func Save(ctx context.Context, folder string, all []notice.Draft, agreements ...Agreement) error {
+// NewFolder makes a private folder, unless it exists and is empty.
+func NewFolder(folder string) error {
 	if err := CheckFolder(folder); err != nil {
 		return err
 	}
 	if err := os.MkdirAll(folder, 0o700); err != nil {
 		return marketplace.Errorf(marketplace.Unavailable, "%s", cannotsave.Folder(folder, err))
+	}
+	return nil
+}
+
+// Save writes a file for each draft, and a page with all of them.
+func Save(ctx context.Context, folder string, all []notice.Draft, agreements ...Agreement) error {
+	if err := NewFolder(folder); err != nil {
+		return err
 	}
 	var emails []webmail.Email
 	for _, d := range all {

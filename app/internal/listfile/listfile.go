@@ -33,6 +33,7 @@ type List struct {
 	Rows     [][]report.Cell
 	Landings []Landing // of those arrivals who have yet to land
 	Partial  bool      // a filter or selection may leave out some landings
+	Starters []Starter // of those arrivals whose records are open
 }
 
 // Texts returns a cell for each text. A spreadsheet never reads one as a formula or number.
@@ -84,10 +85,13 @@ func (l List) Writer(format string, me marketplace.Me, now time.Time) func(io.Wr
 		table.Columns = append(table.Columns, report.Column{Title: heading})
 	}
 	about := append([]string{plural.Of(len(l.Rows), "row")}, l.Filters...)
-	warning := "Saved by " + me.Name + ". This list contains personal details. Keep it private, and delete it when you have finished."
 	r := report.Report{
 		Title: l.Title, Subtitle: strings.Join(about, " · "), Made: now.In(marketplace.London),
-		Sections: []report.Section{{Paragraphs: []string{warning}, Table: table}},
+		Sections: []report.Section{{Paragraphs: []string{privacyWarning(me)}, Table: table}},
 	}
 	return func(w io.Writer) error { return write(w, r.MadeBy(me)) }
+}
+
+func privacyWarning(me marketplace.Me) string {
+	return "Saved by " + me.Name + ". This list contains personal details. Keep it private, and delete it when you have finished."
 }

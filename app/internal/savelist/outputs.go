@@ -3,6 +3,7 @@ package savelist
 import (
 	"context"
 	"io"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -10,6 +11,7 @@ import (
 
 	"settle.example/settle/app/internal/cliptable"
 	"settle.example/settle/app/internal/deskwork"
+	"settle.example/settle/app/internal/drafts"
 	"settle.example/settle/app/internal/listfile"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/internal/plural"
@@ -61,6 +63,43 @@ func (a Action) saveCalendar(rows Reader) {
 		}
 		write := func(w io.Writer) error { return list.WriteCalendar(w, me, now) }
 		return ui.WriteExport(ctx, a.Desk, accesslog.Of(accesslog.ArrivalList, len(list.Landings)), path, file.What, write)
+	})
+}
+
+// saveWardSheets writes separate files, so that sending one shows a manager nobody else's starters.
+func (a Action) saveWardSheets(rows Reader) {
+	me, now := a.Desk.Me(), a.Desk.Now()
+	a.Desk.Save("Save the sheets in a new folder", "starters-"+marketplace.DateOf(now).String(), func(folder string) {
+		var sheets []listfile.WardSheet
+		var unmanaged int
+		deskwork.Long(a.Desk, "Saving the sheets", func(ctx context.Context, _ func(int, int)) error {
+			list, err := a.read(ctx, rows)
+			if err != nil {
+				return err
+			}
+			if sheets, unmanaged = list.WardSheets(); len(sheets) == 0 {
+				return marketplace.Errorf(marketplace.Refused, "Settle does not know the manager of anyone in this list. Add one on each arrival’s page.")
+			}
+			if err := drafts.NewFolder(folder); err != nil {
+				return err
+			}
+			if err := ui.RecordExport(ctx, a.Desk, accesslog.Of(accesslog.ArrivalList, len(list.Starters)-unmanaged)); err != nil {
+				return err
+			}
+			for _, sheet := range sheets {
+				write := func(w io.Writer) error { return sheet.Write(w, me, now) }
+				if err := ui.WriteWhole(ctx, filepath.Join(folder, sheet.FileName), "The sheet", write); err != nil {
+					return err
+				}
+			}
+			return nil
+		}, func() {
+			saved := plural.Count(len(sheets), "sheet has", "sheets have") + " been saved in “" + filepath.Base(folder) + "”."
+			if unmanaged > 0 {
+				saved += " Settle left out " + plural.Count(unmanaged, "person", "people") + " whose manager is not known."
+			}
+			ui.Saved(a.Desk, saved, folder)
+		})
 	})
 }
 

@@ -20,6 +20,8 @@ import (
 const (
 	label         = "Save this list"
 	calendarLabel = "Save landings for your calendar"
+	wardsLabel    = "Save a sheet for each ward manager"
+	wardsHint     = "Each sheet only has their own starters’ names, jobs, first working days and leads."
 )
 
 // Reader reads every row of a list. It runs in the background, so it must not use anything that the page changes.
@@ -63,13 +65,17 @@ func (a Action) ask(title string, usual output) {
 		"The list includes personal details, so keep it private. Saving or copying it is recorded in the access log."))
 	var dismiss func()
 	if a.Kind == listfile.Arrivals && usual == toExcel {
-		calendar := xwidget.NewLink(calendarLabel, func() {
-			dismiss()
-			a.saveCalendar(rows())
-		})
-		calendar.Disable() // while the dialog opens, or it would take the focus and so Enter
-		defer calendar.Enable()
-		content.Add(xwidget.VBox(0, xwidget.Row(0, calendar), xwidget.NewText(xwidget.Muted, listfile.CalendarWarning)))
+		offer := func(label, hint string, save func(Reader)) *xwidget.Link {
+			link := xwidget.NewLink(label, func() {
+				dismiss()
+				save(rows())
+			})
+			link.Disable() // while the dialog opens, or it would take the focus and so Enter
+			content.Add(xwidget.VBox(0, xwidget.Row(0, link), xwidget.NewText(xwidget.Muted, hint)))
+			return link
+		}
+		defer offer(calendarLabel, listfile.CalendarWarning, a.saveCalendar).Enable()
+		defer offer(wardsLabel, wardsHint, a.saveWardSheets).Enable()
 	}
 	verbs := []ui.Verb{
 		toPDF:       closing("Save as PDF", func() { a.save("pdf", rows()) }),

@@ -65,6 +65,11 @@ func (s *screen) capture(only map[marketplace.ID]bool) savelist.Reader {
 			}
 			list.Rows = append(list.Rows, row)
 			list.Landings = s.appendLanding(list.Landings, p)
+			if !p.Closed {
+				list.Starters = append(list.Starters, listfile.Starter{
+					Starter: teams[p.Arrival], Name: p.Name, Job: cells["Job"].String(), Trust: cells["Trust"].String(),
+				})
+			}
 		}
 		return list, cmp.Or(err, saved.travel.failed)
 	}

@@ -15,6 +15,7 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/pdftest"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 )
@@ -90,4 +91,44 @@ func TestOnlyAWholeListReplacesTheCalendarOfLandings(t *testing.T) {
 		expect.AtLeast(t, bytes.Count(calendar, []byte("BEGIN:VEVENT")), 2, route)
 		expect.Equal(t, bytes.Contains(calendar, []byte("X-WR-RELCALID")), replaces, route)
 	}
+}
+
+func TestEachWardManagerGetsOnlyHerOwnStarters(t *testing.T) {
+	w := newScheme(t)
+	managed := func(name, org, group, manager string) m.ID {
+		record := w.arrival(name, org, 5)
+		record.Facts.Group = group
+		id := w.Do(w.office, record).Subjects[0]
+		w.Do(w.office, m.NameTeam{Arrival: id, Role: m.TeamManager, Name: manager})
+		return id
+	}
+	managed("Fay", "RTP", "refugee", "cleo marsh")
+	managed("Gus", "RA2", "nurse", "Cleo Marsh")
+	managed("Hal", "RA2", "nurse", "../Ivy Lane")
+	w.Do(w.office, m.CloseArrival{Arrival: managed("Joy", "RA2", "nurse", "../Ivy Lane"), Reason: m.ReasonPlansChanged})
+	desk := w.open(w.office, "show=all&closed=yes&text=Example")
+	desk.Pick = filepath.Join(t.TempDir(), "starters")
+	uitest.Press(t, desk, "Save this list")
+	uitest.All[*xwidget.Link](desk.Dialogs[0].Content)[1].OnTapped()
+
+	files, err := os.ReadDir(desk.Pick)
+	expect.NoError(t, err)
+	var sheets []string
+	for _, file := range files {
+		pdf, err := os.ReadFile(filepath.Join(desk.Pick, file.Name()))
+		expect.NoError(t, err)
+		page := pdftest.Pages(t, string(pdf))[0]
+		expect.Lacks(t, page, "Search")
+		_, rows, _ := strings.Cut(page, "Name Job First working day Recruitment lead ")
+		rows, _, _ = strings.Cut(rows, " "+desk.Me().System)
+		sheets = append(sheets, rows)
+	}
+	slices.Sort(sheets)
+	lead := desk.Me().Name
+	expect.Equal(t, sheets, []string{
+		"Bea Example Nurse 1 February 2027 Tom Price Fay Example Other role Not known " + lead,
+		"Gus Example Nurse Not known " + lead,
+		"Hal Example Nurse Not known " + lead,
+	})
+	expect.Equal(t, desk.Exports, []accesslog.Export{{File: accesslog.ArrivalList, People: 4}})
 }

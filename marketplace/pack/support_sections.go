@@ -23,7 +23,8 @@ func (d *supportDocument) compose() {
 	d.someoneToTalkTo()
 	d.fold("Counselling and wellbeing", "More people you can talk to")
 	d.listContacts(directory.Wellbeing, directory.Coaching)
-	d.fold("Finding somewhere to live", "Renting, guarantors, letting agents")
+	d.fold("Finding somewhere to live", "Affordable rooms, renting, guarantors")
+	d.askAboutRooms()
 	d.topic(topicNextHome)
 	d.listContacts(directory.Landlord)
 	d.fold("Events and staff networks", "Groups, communities, unions")
@@ -75,6 +76,19 @@ func (d *supportDocument) contactTeam(buttons ...report.Button) {
 	}
 	d.add(report.Section{Buttons: buttons}, "Each button starts an email to "+d.page.Mailbox+". "+
 		"Several people may read it, so do not include anything private.")
+}
+
+// askAboutRooms has no button, because booking a room for a settled colleague would spend the trust's money.
+func (d *supportDocument) askAboutRooms() {
+	d.heading = "Rooms with colleagues"
+	d.say("Colleagues sometimes let a spare room at an affordable rent. Your recruitment team can tell you if one is available to you.")
+	if d.page.Mailbox == "" {
+		d.say("Call the team to ask about a room.")
+		d.topicText("phone")
+		return
+	}
+	d.say("To ask about a room, email " + d.page.Mailbox + ". Say where you work and when you need it. " +
+		"Several people may read your email, so do not include anything private.")
 }
 
 // someoneToTalkTo puts one number on the first screen: the trust's own service, or else Samaritans.

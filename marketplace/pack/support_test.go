@@ -137,8 +137,16 @@ func TestTheSupportPageGivesEachServicesOwnDetails(t *testing.T) {
 	}
 	expect.Contains(t, page, "Call Our &lt;wellbeing&gt;")
 	expect.Contains(t, page, "Tell the &lt;b&gt;dignity")
-	beforeOffers, _, _ := strings.Cut(page, "Offer a room or help yourself")
-	expect.Lacks(t, beforeOffers, "team@example.org")
+	beforeRooms, _, _ := strings.Cut(page, "Finding somewhere to live")
+	expect.Lacks(t, beforeRooms, "team@example.org")
+}
+
+func TestTheSupportPageSaysHowToAskAboutARoom(t *testing.T) {
+	_, rooms, _ := strings.Cut(newTrust(t).supportHTML(), "Finding somewhere to live")
+	rooms, _, _ = strings.Cut(rooms, "</details>")
+	expect.Contains(t, rooms, "To ask about a room, email")
+	expect.Contains(t, rooms, "team@example.org")
+	expect.Lacks(t, rooms, "subject=")
 }
 
 func TestWithoutAMailboxTheSupportPageGivesAPhoneNumber(t *testing.T) {
@@ -150,6 +158,7 @@ func TestWithoutAMailboxTheSupportPageGivesAPhoneNumber(t *testing.T) {
 	w.do(m.SetWords{Org: "RA2", Topic: "phone", Text: "Our office, 01632 960100"})
 	page := w.supportHTML(offerOf(m.OfferMentor))
 	expect.Contains(t, page, "01632 960100</a>")
+	expect.Contains(t, page, "Call the team to ask about a room.")
 	expect.Lacks(t, page, "mailto:")
 }
 

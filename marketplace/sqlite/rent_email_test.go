@@ -104,6 +104,17 @@ func TestARentEmailFollowsTheRecordedList(t *testing.T) {
 	expect.Contains(t, sure(thanks.Host(t.Context(), b.lead, b.booking)).Body, "£150 deposit, please return it")
 }
 
+func TestARentEmailGivesNoLeavingDateForAGuestWhoNeverCame(t *testing.T) {
+	b := newRentBag(t)
+	b.exportRent(b.dates.From)
+	b.do(b.lead, m.UndoArrival{Booking: b.booking})
+	b.do(b.lead, m.MarkNoShow{Booking: b.booking})
+	b.at(60, 9)
+	d := b.exportRent(b.dates.To)[0].Draft
+	b.checkRentEmail(d, "£150, to return to your guest")
+	expect.Lacks(t, d.Body, "Leaves")
+}
+
 func TestAReplyPutsEachOfItsStaysInDoubtWithOneTask(t *testing.T) {
 	b := newRentBag(t)
 	second := b.lodgeNextTo(b.priya)

@@ -21,7 +21,7 @@ type StatedStay struct {
 	Adjustments []StatedNights
 
 	// These are as the host last heard them. Package thanks adds them.
-	Leaves  marketplace.Date // zero if the guest stays on under another booking
+	Leaves  marketplace.Date // zero if the guest never came, or stays on under another booking
 	HasLeft bool
 	Deposit marketplace.Pence
 }

@@ -132,7 +132,7 @@ func (r *rentReader) asHeard(ctx context.Context, src Source, s rentpaid.Stateme
 		if a.Stay != nil {
 			stay.Deposit = a.Stay.Deposit
 		}
-		if !b.StaysOn {
+		if stay.HasLeft = b.State.In(marketplace.StateCancelled, marketplace.StateNoShow); !stay.HasLeft && !b.StaysOn {
 			stay.Leaves = cmp.Or(a.Heard.Nights.To, b.Dates.To)
 			if stay.HasLeft = !b.LeftOn.IsZero(); stay.HasLeft {
 				stay.Leaves = b.LeftOn

@@ -66,7 +66,9 @@ func (w *week) checkCover(g *weekGuest, absent *colleague, tasks []m.Task) {
 		return n
 	}
 	has := func(title string) bool {
-		return slices.ContainsFunc(tasks, func(t m.Task) bool { return strings.Contains(t.Title, title) && strings.Contains(t.Detail, absent.name) })
+		return slices.ContainsFunc(tasks, func(t m.Task) bool {
+			return strings.Contains(t.Title, title) && strings.Contains(t.Detail, absent.name)
+		})
 	}
 	isLastChance := w.today() < lands && workingDays(w.today(), lands-2) == 0 // she may fly on the day before she lands
 	if isLastChance && !has("arrival pack") {

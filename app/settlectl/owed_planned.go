@@ -51,7 +51,7 @@ func warnOfAbsences(e *env, absent []asplanned.Absent) (out []doubtfulRentOut) {
 			e.say("    %s", line(stay.Word.Excerpt()))
 		}
 		for _, way := range stay.Ways() {
-			e.say("    %s: %s", way.Label, commandLine(way.Do))
+			e.say("    %s: %s", way.Label, wayLine(way))
 		}
 	}
 	return out

@@ -68,7 +68,7 @@ func (e *env) warnOnce(warnings ...string) {
 func waysOut(ways []marketplace.Way) []wayOut {
 	var out []wayOut
 	for _, w := range ways {
-		out = append(out, wayOut{w.Label, commandLine(w.Do)})
+		out = append(out, wayOut{w.Label, wayLine(w)})
 	}
 	return out
 }
@@ -76,10 +76,18 @@ func waysOut(ways []marketplace.Way) []wayOut {
 // showWays prints the command lines that resolve a task.
 func showWays(p *paper, ways []marketplace.Way) {
 	for _, w := range ways {
-		if l := commandLine(w.Do); l != "" {
+		if l := wayLine(w); l != "" {
 			p.f("    %s: %s\n", w.Label, l)
 		}
 	}
+}
+
+// wayLine asks for a leaving date that nobody has given, because the command would assume today.
+func wayLine(w marketplace.Way) string {
+	if left, ok := w.Do.(marketplace.MarkLeft); ok && w == diary.LeftWay(left.Booking) {
+		return words(commandLine(left), "--on DATE")
+	}
+	return commandLine(w.Do)
 }
 
 // commandLine returns the settlectl line for a command, or "" if there is none. Missing arguments are in capitals, as in the

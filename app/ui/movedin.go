@@ -268,6 +268,7 @@ func stayedForm(desk Desk, c movedin.Stayed) ActForm {
 }
 
 func arrivalForm(desk Desk, c marketplace.MarkArrived) ActForm {
+	c.On = cmp.Or(c.On, marketplace.DateOf(desk.Now()))
 	return ActForm{
 		Title: "Record that the guest moved in", Verb: "Record arrival", Toast: "The arrival has been recorded.",
 		Body: "Their nights and rent will count from this date. This does not end the booking.",

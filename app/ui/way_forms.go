@@ -102,7 +102,9 @@ func openRequest(desk Desk, title string, c marketplace.RequestBooking) {
 func (f ActForm) withDay(desk Desk, label, hint string, proposed marketplace.Date, command func(marketplace.Date) marketplace.Command) ActForm {
 	day := xwidget.NewDateField(nil)
 	day.Now = desk.Now
-	day.SetValue(cmp.Or(proposed, marketplace.DateOf(desk.Now())).Time())
+	if !proposed.IsZero() {
+		day.SetValue(proposed.Time())
+	}
 	field := xwidget.NewField(label, hint, day)
 	f.Fields = []*xwidget.Field{field}
 	f.Command = func() marketplace.Command {
@@ -141,6 +143,7 @@ func netForm(desk Desk, c rentpaid.MarkNet) ActForm {
 }
 
 func meetingForm(desk Desk, c marketplace.LogContact) ActForm {
+	c.On = cmp.Or(c.On, marketplace.DateOf(desk.Now()))
 	return ActForm{
 		Title: "Record that they have met", Verb: "Record contact", Toast: "The contact has been recorded.",
 		Body: "Settle does not record what they talked about.",

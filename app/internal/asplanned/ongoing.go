@@ -25,7 +25,7 @@ func (a Absent) Ways() []marketplace.Way {
 	if a.Word == nil {
 		return []marketplace.Way{a.Way}
 	}
-	return []marketplace.Way{a.Way, a.Word.Ways()[0]}
+	return []marketplace.Way{a.Way, {Label: "Mark as done", Do: diary.MarkDone{Note: a.Word.ID}}}
 }
 
 // CheckOngoing returns the stays whose guests may not have been there. None of their rent is held back.
@@ -82,7 +82,7 @@ func addWord(ctx context.Context, src Source, all []Absent, stay rentpaid.Ongoin
 	stay.Guest, stay.Host = cmp.Or(plural.And(b.GuestNames()), b.Guest), cmp.Or(b.HostName, b.RoomTitle)
 	way := marketplace.CorrectionWay(stay.Booking)
 	if b.State == marketplace.StateArrived && len(b.Fold.Guests()) == 1 && !b.Clearance.Stopped {
-		way = marketplace.Way{Label: "They have left", Do: marketplace.MarkLeft{Booking: stay.Booking, On: min(b.Dates.To, today)}, Open: true}
+		way = diary.LeftWay(stay.Booking)
 	}
 	return append(all, Absent{stay, probable.Absence{Doubt: probable.DoubtOf(word), Way: way}, word}), nil
 }

@@ -126,6 +126,9 @@ func (s *stay) home() (titles string) {
 	expect.NoError(s.T, err)
 	for _, task := range agenda.Tasks {
 		titles += task.Title + "\n"
+		for _, way := range task.Ways() {
+			titles += way.Label + "\n"
+		}
 	}
 	return titles
 }

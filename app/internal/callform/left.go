@@ -33,7 +33,6 @@ func (f *form) offerDeparture() {
 	stay := f.call.Stay
 	hasArrived := !stay.ArrivedOn.IsZero() || f.movedIn
 	if f.hasLeft && hasArrived && !stay.Shared && !stay.Stopped {
-		left := marketplace.MarkLeft{Booking: stay.Booking, On: f.call.Journey.Today}
-		ui.WayButton(f.desk, marketplace.Way{Label: "They have left", Do: left, Open: true}).OnTapped()
+		ui.WayButton(f.desk, diary.LeftWay(stay.Booking)).OnTapped()
 	}
 }

@@ -6,6 +6,7 @@ import (
 
 	"settle.example/settle/app/internal/asplanned"
 	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/catchup"
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
@@ -49,7 +50,10 @@ func TestAGuestWhoHasLeftIsInDoubtUntilTheirDepartureIsRecorded(t *testing.T) {
 	uitest.Wants(t, form, "Did they feel safe staying with Beth Carver?")
 	expect.Equal(t, s.save(), true)
 	expect.Equal(t, s.desk.Dialogs[1].Title, "Record that the guest has left")
+	proposed, _ := uitest.All[*xwidget.DateField](s.desk.Dialogs[1].Content)[0].Value()
+	expect.Equal(t, proposed.IsZero(), true, "the call did not say when")
 	expect.Contains(t, s.home(), reminder)
+	expect.Contains(t, s.home(), "They have left")
 	expect.Equal(t, s.doubtsAtExport(), []string{"The guest has said that they no longer live there."})
 	hostsHome, err := s.host.Agenda(t.Context(), today.Query{Every: true, Limit: 50})
 	expect.NoError(t, err)
@@ -83,6 +87,7 @@ func TestACallThatStopsTheHostOffersNoDeparture(t *testing.T) {
 	expect.Len(t, s.desk.Dialogs, 2)
 	expect.Equal(t, s.desk.Dialogs[1].Title, "A safety incident has been opened")
 	expect.Contains(t, s.home(), reminder)
+	expect.Lacks(t, s.home(), "They have left")
 }
 
 func TestAPastoralContactIsAskedToTellTheLead(t *testing.T) {

@@ -33,3 +33,19 @@ func (d *desk) isRecorded(t *thread) bool {
 	isOpen := b.State.In(marketplace.StateConfirmed, marketplace.StateArrived)
 	return !isOpen && b.LeftOn <= said || slices.ContainsFunc(b.GuestsLeft, hadGone)
 }
+
+// LeftWay records a departure that someone has mentioned. It proposes no date, because a wrong one changes the rent.
+func LeftWay(booking marketplace.ID) marketplace.Way {
+	return marketplace.Way{Label: "They have left", Do: marketplace.MarkLeft{Booking: booking}, Open: true}
+}
+
+// mayEndStay leaves a shared room to its booking's page. A host who is stopped must not hear of a departure too soon.
+func (d *desk) mayEndStay(booking marketplace.ID) bool {
+	room, err := d.view.RoomOfBooking(booking)
+	if !d.found(err) {
+		return false
+	}
+	b, ok := room.BookingByID(booking)
+	clearance, err := room.Clearance(d.view)
+	return ok && d.found(err) && !clearance.Stopped && b.State == marketplace.StateArrived && len(b.Guests()) == 1
+}

@@ -109,6 +109,16 @@ var roomRefusals = refusals{
 		s.draftRoom()
 		s.no(s.host, m.MoveRoom{Room: s.room, To: m.RoomLive}).do(s.host, m.PriceRoom{Room: s.room, Week: 9000}).again()
 	},
+	"until its host has been added": func(s *refusal) {
+		s.Later()
+		c := s.listing(func(f *m.RoomFacts) {
+			f.Import, f.Pending = m.AwaitedRoomKey(m.SubjectOf(s.Founder.View().Next(0))), true
+		})
+		c.Contact = m.RoomContact{HostName: "Una Marsh", Phone: "07700 900321"}
+		s.room = s.Founder.Do(c).Began[0]
+		s.no(s.Founder, m.MoveRoom{Room: s.room, To: m.RoomLive}).do(s.Founder, m.AddAwaitedHost{Room: s.room})
+		s.may(s.Founder, m.MoveRoom{Room: s.room, To: m.RoomPaused})
+	},
 	"First add these details": func(s *refusal) {
 		s.room = s.host.Room(func(l *m.ListRoom) { l.Live, l.Safety = false, m.RoomSafety{} })
 		s.no(s.host, m.MoveRoom{Room: s.room, To: m.RoomLive}).do(s.host, s.newChecks()).again()

@@ -194,6 +194,8 @@ type RoomDetail struct {
 	Safety      map[Field]string
 	Busy        []Busy
 	LodgerLimit int // of its home; zero without one
+	// AwaitedName is that of a host who is waiting to be added, for those who may change the room.
+	AwaitedName string
 	// OwnerDetails is how to reach a host whose room the leads manage.
 	OwnerDetails ContactDetails
 	// CalendarHidden means that the user may see only the listing, so the room has no bookings or blocked nights here.

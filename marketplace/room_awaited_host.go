@@ -46,8 +46,16 @@ func (r *Room) AwaitedHost(v View) (RoomContact, error) {
 	return RoomContact{HostName: fields[FieldName], Email: fields[FieldEmail], Phone: fields[FieldPhone]}, nil
 }
 
-// AddAwaitedHost adds the person whose emailed offer a lead saved, and makes the room theirs. It writes nothing if the
-// room has a host already.
+// AwaitedRoomKey is the import key of a room that a lead has typed in for a host who is not yet a member.
+func AwaitedRoomKey(room ID) [16]byte { return ImportKey(AggregateRoom, "host awaited", room.String()) }
+
+// WaitsForHost reports whether such a room must stay out of searches, because no stop can apply to it yet.
+func (r *Room) WaitsForHost() bool {
+	return r.HostPerson().IsZero() && r.Facts.Import == AwaitedRoomKey(r.ID)
+}
+
+// AddAwaitedHost adds the person whose offer a lead saved, makes the room theirs, and publishes it if it was only waiting
+// for them. It writes nothing if the room has a host already.
 type AddAwaitedHost struct {
 	Room ID
 }
@@ -72,7 +80,7 @@ func (c AddAwaitedHost) Decide(v View) ([]Draft, error) {
 	}
 	if doubt || host.HostName == "" {
 		return nil, Errorf(Refused, "Settle cannot tell whether this room’s host is, or has been, a member. "+
-			"Find or add them on the People page. Then open the room in My rooms and select “Add host”.")
+			"Find or add them on the People page. Then open the room in Our rooms and select “Add host”.")
 	}
 	b := newBatchView(v)
 	if person.IsZero() {
@@ -93,7 +101,14 @@ func (c AddAwaitedHost) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	replaced, err := r.yieldToListed(v, person)
-	return slices.Concat(b.drafts, cleared, firstOwnerDrafts(v, r.ID, r.Facts.Home, person), replaced), err
+	if err != nil {
+		return nil, err
+	}
+	var published []Draft
+	if r.WaitsForHost() && r.State == RoomDraft && len(replaced) == 0 && r.checkPublishable(v.System(), DateOf(v.Now())) == nil {
+		published = []Draft{{Subject: r.ID, Fact: &RoomMoved{To: RoomLive}}}
+	}
+	return slices.Concat(b.drafts, cleared, firstOwnerDrafts(v, r.ID, r.Facts.Home, person), replaced, published), nil
 }
 
 // yieldToListed ends the room if a colleague imported the same offer under another key. Rooms with one key are left to

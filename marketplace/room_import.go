@@ -95,7 +95,8 @@ func isUndoneDraft(v View, id ID) bool {
 
 // AwaitsRent reports whether a room was imported without a rent, and needs nothing else to be published.
 func (r *Room) AwaitsRent() bool {
-	return r.State == RoomDraft && r.Week == 0 && r.Facts.Host.IsZero() && r.Facts.Import != [16]byte{} && r.Facts.ready()
+	return r.State == RoomDraft && r.Week == 0 && r.Facts.Host.IsZero() && r.Facts.Import != [16]byte{} && r.Facts.ready() &&
+		!r.WaitsForHost()
 }
 
 // photoDrafts adds the photos that are new to the room, while it has space.

@@ -37,13 +37,10 @@ func (c MoveRoom) Decide(v View) ([]Draft, error) {
 	}
 	switch c.To {
 	case RoomLive:
-		if err := r.Facts.checkLive(r.Week); err != nil {
-			return nil, err
+		if r.WaitsForHost() {
+			return nil, Errorf(Refused, "You cannot publish this room until its host has been added. Ask a coordinator to add them.")
 		}
-		if err := r.refuseOverdue(now.Date()); err != nil {
-			return nil, err
-		}
-		if _, err := sys.checkRent(r.Week, &r.Facts, now.Date()); err != nil {
+		if err := r.checkPublishable(sys, now.Date()); err != nil {
 			return nil, err
 		}
 	case RoomRetired:
@@ -188,4 +185,10 @@ func (r *Room) refuseOverdue(today Date) error {
 	}
 	return Errorf(Refused, "This room’s gas check or electrician’s report expired on %s. "+
 		"Enter the date of the new check or report to make the room available again.", r.CheckedUntil.Long()).On("gas check")
+}
+
+// checkPublishable says why a room cannot go live.
+func (r *Room) checkPublishable(sys *System, today Date) error {
+	_, overCap := sys.checkRent(r.Week, &r.Facts, today)
+	return cmp.Or(r.Facts.checkLive(r.Week), r.refuseOverdue(today), overCap)
 }

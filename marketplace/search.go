@@ -374,7 +374,7 @@ func HiddenRooms(ctx context.Context, list func(context.Context, RoomFilter) ([]
 		why = append(why, "Some rooms are paused, and may be available again.")
 	}
 	if len(why) > 0 {
-		why = append(why, "Their host or a lead can update them on the My rooms page.")
+		why = append(why, "Their host can update them, or a lead can in Our rooms.")
 	}
 	if has[RoomDraft] {
 		why = append(why, "At least one room has been offered but is not published yet. Contact its host about finishing the listing.")

@@ -62,10 +62,10 @@ var menu = []menuItem{
 			route: To(PageFind), also: []Route{To(PageRoom), To(PageCompare)},
 		},
 		{
-			label: "My rooms", keywords: "listings host home calendar list income tax rent price", icon: look.IconRooms,
+			label: "Our rooms", short: "Ours", keywords: "my rooms listings host home calendar list income tax rent price", icon: look.IconRooms,
 			route: To(PageMyRooms), also: []Route{To(PageListRoom), importOf("rooms")},
 		},
-		{label: "Add a room", keywords: "new host offer list", icon: look.IconPlus, route: To(PageListRoom).Set("whose", "new"), roles: leads},
+		{label: "Add a room", keywords: "new host offer list", icon: look.IconPlus, route: AddRoom(), roles: leads},
 	}},
 	{
 		label: "Volunteers", keywords: "welcome buddy pickup volunteer offer meet mentor waiting", icon: look.IconWelcome, route: WaitingForHelp(),
@@ -75,12 +75,13 @@ var menu = []menuItem{
 		label: "People", keywords: "members roles users invite invitation remove lost computer erase approvals access log", icon: look.IconPeople,
 		route: To(PagePeople), also: []Route{importOf("people")}, roles: visibility.Access.Roles(),
 		parts: []menuItem{{
-			label: "Incidents", keywords: "safety safeguarding unsafe stopped placements record report an incident problem", icon: look.IconWarning,
-			route: peopleView("incidents"), also: []Route{peopleView("stops"), To(PageIncident)}, roles: leads,
-		}, {
 			label: "Organisations", short: "Trusts", keywords: "employers workplaces hospitals trusts", icon: look.IconBuilding,
 			route: peopleView("organisations"), also: []Route{peopleView("workplaces")},
 		}},
+	},
+	{
+		label: "Safety", keywords: "incidents safeguarding unsafe stopped placements record report an incident problem", icon: look.IconWarning,
+		route: peopleView("incidents"), also: []Route{peopleView("stops"), To(PageIncident)}, roles: leads,
 	},
 	{
 		label: "Directory", keywords: "services networks unions landlords events counselling wellbeing worship contacts", icon: look.IconPin,
@@ -170,3 +171,6 @@ func placeIn(items []menuItem, r Route) (item, part *menuItem) {
 
 // OfferOwnRoom returns the route on which any member can start to offer a room in their home.
 func OfferOwnRoom() Route { return To(PageListRoom).SetFlag("own", true) }
+
+// AddRoom returns the route on which a lead takes down a room, starting with a new host's.
+func AddRoom() Route { return To(PageListRoom).Set("whose", "new") }

@@ -29,7 +29,7 @@ func (b *bench) menu() string {
 }
 
 func TestEachRoleHasItsOwnMenu(t *testing.T) {
-	const leads = "[Home], Arrivals, Requests, Bookings, Rooms, Volunteers, People, Directory, Rent owed, Reports"
+	const leads = "[Home], Arrivals, Requests, Bookings, Rooms, Volunteers, People, Safety, Directory, Rent owed, Reports"
 	for roles, want := range map[marketplace.Roles]string{
 		marketplace.RoleVolunteer:                        "[Home], Directory",
 		marketplace.RoleHost:                             "[Home], Directory",
@@ -58,7 +58,7 @@ func TestTheMenuOpensAtThePage(t *testing.T) {
 		{marketplace.RoleLead, "who-pays", "[Rent owed], Reports, Speak up"},
 		{marketplace.RoleLead, "bookings?view=forecast", "Reports, Nights, Progress, [Beds needed]"},
 		{marketplace.RoleLead, "who-pays?show=default", "Pack text, [Scheme details]"},
-		{marketplace.RoleLead, "people?view=stops", "People, [Incidents]"},
+		{marketplace.RoleLead, "people?view=stops", "People, [Safety], Directory"},
 		{marketplace.RoleRegistrar, "people?view=workplaces", "People, [Organisations]"},
 		{marketplace.RoleLead, "cohort", "[Arrivals]"},
 		{marketplace.RoleLead, "cohort?show=answers", "[Requests]"},

@@ -130,7 +130,7 @@ func (r *navRenderer) MinSize() fyne.Size {
 	if r.n.style == navPart {
 		return fyne.NewSize(160, 27)
 	}
-	return fyne.NewSize(160, 34) // a lead's whole menu fits a screen 768 high
+	return fyne.NewSize(160, 32) // a lead's whole menu fits a screen 768 high
 }
 
 func (r *navRenderer) Layout(size fyne.Size) {

@@ -123,7 +123,7 @@ func (p *Plan) checkAddresses(known bool) error {
 		return fmt.Sprintf("“%s” is already in Settle with the address “%s”, but this list shows “%s”.", m.title, m.from, m.to)
 	}
 	if !known && 2*len(moved) > p.Updated+p.Unchanged && (len(p.table.Rows) > 1 || moved[0].numbered) {
-		return marketplace.Errorf(marketplace.Refused, "Line %d: %s %s If the old address was wrong, change it on the My rooms page first.",
+		return marketplace.Errorf(marketplace.Refused, "Line %d: %s %s If the old address was wrong, change it on the Our rooms page first.",
 			moved[0].source.Line, say(moved[0]), howToNameList)
 	}
 	for _, m := range moved {

@@ -17,7 +17,7 @@ import (
 // their order never decides which home is which.
 
 const cannotTellApart = "Settle cannot tell which of this host’s rooms “%s” is, so it has not changed them. " +
-	"In My rooms, check each room’s address and guests, and give it its own title. Then use those titles in your list."
+	"In Our rooms, check each room’s address and guests, and give it its own title. Then use those titles in your list."
 
 // titledRow is a row that names its room by a title, within its host.
 type titledRow struct {

@@ -341,6 +341,9 @@ func (a *asking) fillSealed(ctx context.Context, d *marketplace.RoomDetail) erro
 	}
 	d.Phone, d.DoorNotes = history.Current(fields[marketplace.FieldPhone]), fields[marketplace.FieldDoorNotes]
 	d.Email, d.Reference = history.Current(fields[marketplace.FieldEmail]), fields[marketplace.FieldReference]
+	if d.HostPerson().IsZero() {
+		d.AwaitedName = fields[marketplace.FieldName]
+	}
 	d.RefIsTitle = giveaway.InReference(fields)
 	for _, f := range safetyFields {
 		if fields[f] != "" {

@@ -50,7 +50,7 @@ func (a *asking) readAwaitedHosts(ctx context.Context, rows *taskrows.Rows) erro
 		if host, err := r.AwaitedHost(v); err != nil {
 			return err
 		} else if host.HostName != "" {
-			rows.AwaitedHosts = append(rows.AwaitedHosts, taskrows.AwaitedHost{Room: r.ID, Name: host.HostName, Email: host.Email})
+			rows.AwaitedHosts = append(rows.AwaitedHosts, taskrows.AwaitedHost{Room: r.ID, Name: host.HostName, Email: host.Email, Phone: host.Phone})
 		}
 	}
 	if len(all) > 0 && err == nil {

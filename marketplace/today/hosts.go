@@ -84,11 +84,14 @@ func (r *reader) findAwaitedHosts() {
 					detail: "Your coordinator has a task to do this. You can then record the host’s checks under Approvals.",
 				}
 			}
+			contact := h.Email + " is a colleague’s email address"
+			if h.Email == "" {
+				contact = "they are a colleague. Their phone number is " + cmp.Or(h.Phone, "not known")
+			}
 			return text{
-				title: "Add " + h.Name + " as a host",
-				detail: fmt.Sprintf("A lead has saved their offer of %s. Check that %s is a colleague’s email address.",
-					quoted(r.RoomTitle(h.Room)), h.Email),
-				ways: []marketplace.Way{{Label: "Add host", Do: marketplace.AddAwaitedHost{Room: h.Room}}},
+				title:  "Add " + h.Name + " as a host",
+				detail: fmt.Sprintf("A lead has saved their offer of %s. Check that %s.", quoted(r.RoomTitle(h.Room)), contact),
+				ways:   []marketplace.Way{{Label: "Add host", Do: marketplace.AddAwaitedHost{Room: h.Room}}},
 			}
 		})
 	}

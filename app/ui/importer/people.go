@@ -106,7 +106,7 @@ func (s *screen) partCards() (cards []fyne.CanvasObject) {
 	}
 	if err := s.signUps.RoomsProblem; err != nil {
 		cards = append(cards, xwidget.NewBanner(xwidget.BannerWarning, "The rooms in this list cannot be imported",
-			marketplace.Sentence(err)+" Import the people now, then import this file again from the My rooms page."))
+			marketplace.Sentence(err)+" Import the people now, then import this file again from the Our rooms page."))
 	}
 	for _, part := range s.parts() {
 		heading := xwidget.Row(look.Space16, xwidget.Grow(xwidget.NewText(xwidget.Heading, "Their "+part.kind.many)))

@@ -424,7 +424,7 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Sign-up forms", Body: "Select “hosts and volunteers”, then choose the file exported from your form. " +
 			"Settle adds each person, their room and each type of help they ticked. " +
 			"It uses email addresses to identify people. If the room details look wrong, select “Leave out the rooms”. " +
-			"Then import the file again from the My rooms page."},
+			"Then import the file again from the Our rooms page."},
 		{Heading: "Offers that come by email", Body: "Copy the whole email and press Ctrl+V. You can paste several emails at once. " +
 			"You do not need to remove greetings, signatures or replies. To keep its photos, save the email and choose the file instead."},
 		{Heading: "Addresses", Body: "Addresses, email addresses and phone numbers are encrypted. " +

@@ -23,6 +23,8 @@ type newRoom struct {
 
 	send    bool                  // it is the user's own offer to their trust
 	contact []marketplace.Command // saves the host's own contact details
+
+	awaited *marketplace.ImportPerson // a new host whom the user may not add
 }
 
 // newListing returns the command that lists a room as the steps describe it.
@@ -64,9 +66,19 @@ func (l newRoom) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 		room.Facts.Home = marketplace.SubjectOf(v.Next(0))
 	}
 	id := marketplace.SubjectOf(v.Next(before))
+	var request []marketplace.Draft
+	if host := l.awaited; host != nil {
+		if _, err := knownAs(v, *host); err != nil {
+			return nil, err
+		}
+		l.room.Facts.Import = marketplace.AwaitedRoomKey(id) // without a key, the room would be the user's own
+		room.Facts.Import, room.Live = l.room.Facts.Import, false
+		room.Contact.HostName, room.Contact.Phone, room.Contact.Email = host.Name, host.Phone, host.Email
+		request = []marketplace.Draft{{Fact: &marketplace.HostAwaited{Room: id, Org: host.Org}}}
+	}
 	// A room that leads add can be requested before its checks are entered. Every version allows that with an import key.
 	if _, err := l.room.Decide(v); fieldOf(err) == "guards" {
-		room.Facts.Pending, room.Facts.Import = true, marketplace.ImportKey(marketplace.AggregateRoom, "editor", id.String())
+		room.Facts.Pending, room.Facts.Import = true, cmp.Or(room.Facts.Import, marketplace.ImportKey(marketplace.AggregateRoom, "editor", id.String()))
 	}
 	all = append(all, room)
 	if l.send {
@@ -84,7 +96,8 @@ func (l newRoom) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	for _, p := range l.photos {
 		all = append(all, p.add(id))
 	}
-	return marketplace.Batch{Commands: append(all, l.contact...)}.Decide(v)
+	drafts, err := marketplace.Batch{Commands: append(all, l.contact...)}.Decide(v)
+	return append(drafts, request...), err
 }
 
 // add returns the command that shows the photo in a room.
@@ -117,26 +130,34 @@ type addHost struct {
 }
 
 // Decide implements [marketplace.Command].
-func (c addHost) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+func (c addHost) Decide(v marketplace.View) (_ []marketplace.Draft, err error) {
+	if c.Person, err = knownAs(v, c.ImportPerson); err != nil {
+		return nil, err
+	}
+	*c.added = cmp.Or(c.Person, marketplace.PersonOf(v.Next(0)))
+	return c.ImportPerson.Decide(v)
+}
+
+// knownAs returns the member with a new host's name and email address, or zero. It refuses a partial match.
+func knownAs(v marketplace.View, c marketplace.ImportPerson) (person marketplace.ID, _ error) {
 	members, err := marketplace.KnownMembers(v)
 	if err != nil {
-		return nil, err
+		return marketplace.ID{}, err
 	}
 	for _, m := range members {
 		sameName, sameEmail := written.Fold(m.Name) == written.Fold(c.Name), slices.Contains(m.Emails, strings.ToLower(c.Email))
 		switch {
 		case sameName && sameEmail && m.ID != v.Actor().Person && m.Roles != 0:
-			c.Person = m.ID
+			person = m.ID
 		case sameEmail:
-			return nil, marketplace.Errorf(marketplace.Invalid, "This email address belongs to %s. Enter a different one, "+
+			return marketplace.ID{}, marketplace.Errorf(marketplace.Invalid, "This email address belongs to %s. Enter a different one, "+
 				"or check their roles on the People page.", m.Name).On("email")
 		case sameName && m.Org == c.Org && (c.Email == "" || len(m.Emails) == 0):
-			return nil, marketplace.Errorf(marketplace.Invalid, "%s is already in Settle. Make sure that they are a host, and select "+
+			return marketplace.ID{}, marketplace.Errorf(marketplace.Invalid, "%s is already in Settle. Make sure that they are a host, and select "+
 				"them under “Whose room is it?”. If this is someone else, give each of them an email address.", m.Name).On("name")
 		}
 	}
-	*c.added = cmp.Or(c.Person, marketplace.PersonOf(v.Next(0)))
-	return c.ImportPerson.Decide(v)
+	return person, nil
 }
 
 // changeInHome is a room's change together with a home that it moves to.

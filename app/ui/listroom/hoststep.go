@@ -2,12 +2,14 @@ package listroom
 
 import (
 	"cmp"
+	"context"
 	"strings"
 
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/internal/roomform"
 	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
@@ -31,13 +33,20 @@ type hostStep struct {
 func newHostStep(s *screen) *hostStep {
 	h := &hostStep{s: s, name: line(), phone: line(), email: line()}
 	chosen := func(xwidget.Option) { s.steps[stepHome].(*homeStep).ownerChosen() }
-	h.whose, h.org = xwidget.NewSelect("Select", h.options(), chosen), xwidget.NewSelect("Select", orgOptions(s.orgs), chosen)
+	whoseChosen := func(o xwidget.Option) {
+		if o.Value == marketplace.SupplyHome.String() && !s.desk.Me().Roles.Has(marketplace.RoleHost) {
+			h.whose.SetValue(newHost)
+			defer s.desk.Go(ui.OfferOwnRoom()) // which says how to become a host
+		}
+		chosen(o)
+	}
+	h.whose, h.org = xwidget.NewSelect("Select", h.options(), whoseChosen), xwidget.NewSelect("Select", orgOptions(s.orgs), chosen)
 	h.checked = xwidget.NewCheckBox("We have made all these checks", nil)
 	h.fWhose, h.fOrg = xwidget.NewField("Whose room is it?", "", h.whose), xwidget.NewField("Organisation", "", h.org)
-	if !h.mayAddHost() {
-		h.fWhose.Hint = "If a host is not listed, ask a coordinator to add them."
-	}
 	h.fName = xwidget.NewField("Host’s full name", "", h.name)
+	if !s.mayAddHost() {
+		h.fName.Hint = s.whoAddsHosts() + " will get a task to add this host. The room is a draft until then."
+	}
 	h.fPhone, h.fEmail = xwidget.NewField("Phone", "Booked guests get this", h.phone), xwidget.NewField("Email", "Guests cannot see this", h.email)
 	h.fChecked = xwidget.NewField("Approve this host", "Settle only proposes the room after their "+s.checks.Words()+
 		". You can also record these later, under People.", h.checked)
@@ -45,8 +54,35 @@ func newHostStep(s *screen) *hostStep {
 	return h
 }
 
-func (h *hostStep) mayAddHost() bool {
-	return h.s.leads() && h.s.desk.Me().Roles.Has(marketplace.RoleCoordinator|marketplace.RoleRegistrar)
+func (s *screen) mayAddHost() bool {
+	return s.leads() && s.desk.Me().Roles.Has(marketplace.RoleCoordinator|marketplace.RoleRegistrar)
+}
+
+// whoAddsHosts starts a sentence.
+func (s *screen) whoAddsHosts() string {
+	const mostNamed = 3
+	switch n := len(s.coordinators); {
+	case n == 1:
+		return "Your coordinator, " + s.coordinators[0] + ","
+	case n > 1 && n <= mostNamed:
+		return "Your coordinators, " + listing.And(s.coordinators) + ","
+	}
+	return "Your coordinators"
+}
+
+// coordinatorsIn names the coordinators who use Settle.
+func coordinatorsIn(ctx context.Context, data any) (names []string, _ error) {
+	source, ok := data.(listing.HostSource)
+	if !ok {
+		return nil, nil
+	}
+	members, err := source.Members(ctx)
+	for _, m := range members {
+		if m.Person.Roles.Has(marketplace.RoleCoordinator) && !m.AlwaysOn && len(m.Devices) > 0 {
+			names = append(names, m.Name)
+		}
+	}
+	return names, err
 }
 
 // options lists whose rooms the user may add. The first is the usual one.
@@ -56,9 +92,10 @@ func (h *hostStep) options() (all []xwidget.Option) {
 			all = append(all, xwidget.Option{Value: value, Label: label})
 		}
 	}
-	isHost := h.s.desk.Me().Roles.Has(marketplace.RoleHost)
-	add(isHost && (h.s.route.Get("whose") == "" || !h.s.leads()), marketplace.SupplyHome.String(), "My own")
-	add(h.mayAddHost(), newHost, "A new host")
+	ownFirst := h.s.desk.Me().Roles.Has(marketplace.RoleHost) && (h.s.route.Get("whose") == "" || !h.s.leads())
+	add(ownFirst, marketplace.SupplyHome.String(), "My own")
+	add(h.s.leads(), newHost, "A new host")
+	add(!ownFirst, marketplace.SupplyHome.String(), "My own")
 	add(h.s.leads(), marketplace.SupplyTrust.String(), "A trust or other employer")
 	add(h.s.leads(), marketplace.SupplyUniversity.String(), "A university")
 	return append(all, listing.HostOptions(h.s.hosts, "")...)
@@ -122,7 +159,7 @@ func (h *hostStep) read(a *answers) {
 	if !a.inOwnHome() && a.For.IsZero() {
 		a.Org = h.org.Value()
 	}
-	a.HostName, a.Checked = strings.TrimSpace(h.name.Text()), a.Managed && h.checked.Checked
+	a.HostName, a.Checked = strings.TrimSpace(h.name.Text()), a.Managed && h.checked.Checked && !h.s.awaitsHost(a)
 }
 
 func (h *hostStep) arrange(a *answers) {
@@ -131,7 +168,7 @@ func (h *hostStep) arrange(a *answers) {
 	h.fOrg.Hidden = !isNew || a.Org == "" || len(h.s.orgs) < 2 || !h.s.desk.Me().Roles.Has(marketplace.RoleCoordinator)
 	h.fName.Hidden = h.whose.Value() != newHost
 	h.fPhone.Hidden, h.fEmail.Hidden = isNew && !a.For.IsZero(), !a.For.IsZero() // they are among the host's contact details
-	h.fChecked.Hidden = !isNew || !a.Managed || !h.s.approval.Required
+	h.fChecked.Hidden = !isNew || !a.Managed || !h.s.approval.Required || h.s.awaitsHost(a)
 	h.who.Hidden, h.contact.Hidden = h.fWhose.Hidden, h.fPhone.Hidden
 }
 

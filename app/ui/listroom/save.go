@@ -19,6 +19,8 @@ func (s *screen) nameButtons() {
 	switch {
 	case s.room == nil && s.a.inOwnHome():
 		main = "Send offer to my trust"
+	case s.awaitsHost(&s.a):
+		main = "Save host and room"
 	case s.room == nil && s.addsHost():
 		main = "Add host and room"
 	case s.room == nil:
@@ -34,12 +36,17 @@ func (s *screen) nameButtons() {
 
 func (s *screen) addsHost() bool { return s.a.Managed && s.a.For.IsZero() }
 
+// awaitsHost reports whether a new room keeps its host's details, for someone who may add people.
+func (s *screen) awaitsHost(a *answers) bool {
+	return s.room == nil && a.Managed && a.For.IsZero() && !s.mayAddHost()
+}
+
 // publishes reports whether the main button makes the room live. A host's own offer goes to their trust first.
 func (s *screen) publishes() bool {
 	if s.room == nil {
 		return !s.a.inOwnHome()
 	}
-	return s.room.StateNow != marketplace.RoomLive && s.room.StateNow != marketplace.RoomSuspended
+	return s.room.StateNow != marketplace.RoomLive && s.room.StateNow != marketplace.RoomSuspended && !s.room.WaitsForHost()
 }
 
 // save stores the listing, live or in its current state.
@@ -90,7 +97,7 @@ func (s *screen) store(live bool) {
 			return
 		}
 		switch {
-		case s.room == nil && s.addsHost():
+		case s.room == nil && s.addsHost() && s.mayAddHost():
 			s.addHost(a, live)
 		case s.room == nil:
 			s.list(a, live)
@@ -125,7 +132,10 @@ func (s *screen) list(a answers, live bool) {
 	c := a.newListing(s.desk.Reference(), live)
 	c.contact = a.contactChange(&answers{Phone: s.contact.Phone, Email: s.contact.Email}, s.desk.Me())
 	toast := "The room has been saved as a draft. It does not appear in searches yet."
-	if live {
+	if s.awaitsHost(&a) {
+		c.awaited = &marketplace.ImportPerson{Name: a.HostName, Org: s.desk.Me().Org, Email: a.Email, Phone: a.Phone}
+		toast = s.desk.Sharing().WithDelay("The room has been saved as a draft. " + s.whoAddsHosts() + " will get a task to add " + a.HostName + ".")
+	} else if live {
 		toast = s.desk.Sharing().WithDelay("The room has been added. Recruitment leads can now request it.")
 		if a.lacksDates() {
 			toast = "The room has been added. Enter its safety check dates before a guest travels."

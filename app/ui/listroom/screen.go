@@ -66,7 +66,7 @@ var (
 )
 
 // New makes the page for a new room or, with an id, an existing one. The parameter step opens a part of it, and for
-// names the host. With whose, such as whose=new, the room is not the user's own.
+// names the host. With whose, such as whose=new, the form starts with a new host.
 func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 	return &screen{desk: desk, data: data, route: r}
 }
@@ -103,6 +103,8 @@ type pageData struct {
 	contact  marketplace.ContactDetails // the user's own
 	approval roomoffer.Approval         // likewise
 	checks   safety.Checks              // that a host needs
+
+	coordinators []string // if the user needs one to add a host
 }
 
 func (s *screen) load() {
@@ -162,6 +164,11 @@ func (s *screen) get(ctx context.Context) (pageData, error) {
 	}
 	if k.room == nil {
 		if k.hosts, err = listing.ManagedHosts(ctx, s.data, s.desk.Me()); err != nil {
+			return k, err
+		}
+	}
+	if k.room == nil && s.leads() && !s.mayAddHost() {
+		if k.coordinators, err = coordinatorsIn(ctx, s.data); err != nil {
 			return k, err
 		}
 	}

@@ -22,7 +22,9 @@ func (s *roomPage) hostCard() fyne.CanvasObject {
 		acts.Add(ui.CompactButton(xwidget.Secondary, label, do))
 	}
 	managed := d.Facts.Host.IsZero() && d.Facts.Supply == marketplace.SupplyHome
-	if managed {
+	if managed && d.AwaitedName != "" {
+		lines.Add(xwidget.NewText(xwidget.Strong, d.AwaitedName+" (not added as a host yet)"))
+	} else if managed {
 		lines.Add(xwidget.NewText(xwidget.Strong, cmp.Or(d.HostName, "No host has been added")))
 	}
 	address := d.Address

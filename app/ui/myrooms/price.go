@@ -1,6 +1,8 @@
 package myrooms
 
 import (
+	"fyne.io/fyne/v2/layout"
+
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
@@ -10,14 +12,15 @@ import (
 
 // price is the card in which a host sets the rent under the cap in force.
 type price struct {
-	s     *roomPage
-	card  *xwidget.Card
-	meter *xwidget.FairPriceMeter
-	week  *xwidget.MoneyField
-	field *xwidget.Field
-	set   *xwidget.Button
-	atCap *xwidget.Button
-	was   marketplace.Pence // as the field was last filled from what is stored
+	s      *roomPage
+	card   *xwidget.Card
+	meter  *xwidget.FairPriceMeter
+	week   *xwidget.MoneyField
+	field  *xwidget.Field
+	set    *xwidget.Button
+	atCap  *xwidget.Button
+	effect *xwidget.Text
+	was    marketplace.Pence // as the field was last filled from what is stored
 }
 
 func newPrice(s *roomPage) *price {
@@ -31,8 +34,9 @@ func newPrice(s *roomPage) *price {
 		p.field.SetError("")
 		p.typed()
 	})
-	p.card = xwidget.NewTitledCard("Rent", xwidget.VBox(look.Space16, p.field, p.meter, xwidget.Flow(look.Space8, p.set, p.atCap),
-		xwidget.NewText(xwidget.Caption, "The rent for agreed bookings will not change.")))
+	p.effect, p.set.Compact = xwidget.NewText(xwidget.Caption, ""), true
+	beside := xwidget.Frame(xwidget.Edges{Right: xwidget.VBox(0, layout.NewSpacer(), xwidget.Inset(0, 0, 0, look.Space8, p.set))}, p.field)
+	p.card = xwidget.NewTitledCard("Rent", xwidget.VBox(look.Space16, beside, p.meter, xwidget.Flow(0, p.atCap), p.effect))
 	return p
 }
 
@@ -48,9 +52,9 @@ func (p *price) show(d *marketplace.RoomDetail) {
 		p.field.SetError("")
 	}
 	p.was = d.Week
-	p.set.Text = "Save rent"
+	p.effect.Content = "The rent for agreed bookings will not change."
 	if d.AwaitsRent() {
-		p.set.Text = "Save rent and publish"
+		p.effect.Content = "Saving the rent will publish this room."
 	}
 	p.meter.Area, p.meter.Cap, p.meter.Average = d.Facts.Area, int64(d.CapWeek), int64(d.AvgWeek)
 	p.meter.Hidden, p.field.Hint = d.NotCapped, ""

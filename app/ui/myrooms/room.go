@@ -119,7 +119,7 @@ func (s *roomPage) load() {
 func (s *roomPage) show() {
 	change := xwidget.NewIconButton(xwidget.Secondary, look.IconEdit, "Edit listing", func() { s.desk.Go(ui.ToID(ui.PageListRoom, s.d.ID)) })
 	s.header.SetTitle(s.name(), s.subtitle())
-	s.header.SetActions(change)
+	s.header.SetActions(buttonTo(s.desk, xwidget.Quiet, "View listing", ui.ToID(ui.PageRoom, s.d.ID)), change)
 	s.calendar.show(&s.d, s.others)
 	s.price.show(&s.d)
 	var cards ownpage.Page
@@ -184,7 +184,7 @@ func (s *roomPage) state() fyne.CanvasObject {
 		for _, m := range missing {
 			lines.Add(parts.Point(look.IconMinus, m))
 		}
-		if d.StateNow != marketplace.RoomDraft { // a draft is finished as a whole
+		if d.StateNow != marketplace.RoomDraft || d.WaitsForHost() { // a draft is finished as a whole
 			lines.Add(xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Complete listing", s.complete)))
 		}
 		content.Add(lines)
@@ -207,6 +207,9 @@ func (s *roomPage) explain() string {
 	d := &s.d
 	switch d.StateNow {
 	case marketplace.RoomDraft:
+		if d.WaitsForHost() {
+			return "This room is a draft until a coordinator adds its host, from the task on their Home page."
+		}
 		if d.AwaitsRent() {
 			return "This room cannot be booked until it has a rent. Agree the rent with the host, then enter it on this page."
 		}
@@ -248,6 +251,9 @@ func (s *roomPage) moves() []fyne.CanvasObject {
 	retire := xwidget.NewButton(xwidget.Quiet, "Stop offering room", s.retire)
 	switch d.StateNow {
 	case marketplace.RoomDraft:
+		if d.WaitsForHost() {
+			return []fyne.CanvasObject{retire}
+		}
 		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Secondary, "Finish listing", func() { s.desk.Go(ui.ToID(ui.PageListRoom, d.ID).Set("step", "check")) }), retire}
 	case marketplace.RoomLive:
 		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Secondary, "Pause listing", move(marketplace.RoomPaused, "The listing for "+

@@ -76,12 +76,27 @@ func (s *list) Content() fyne.CanvasObject {
 		actions = append(actions, xwidget.NewIconButton(xwidget.Secondary, look.IconUpload, "Import rooms", func() { s.desk.Go(ui.To(ui.PageImport).Set("what", "rooms")) }))
 	}
 	offer := xwidget.NewIconButton(xwidget.Secondary, look.IconPlus, "Offer a room", func() { s.desk.Go(ui.To(ui.PageListRoom)) })
-	s.header = xwidget.NewPageHeader("My rooms", "", append(actions, offer)...)
+	if manages(s.desk) {
+		offer = xwidget.NewIconButton(xwidget.Secondary, look.IconPlus, "Add a room", func() { s.desk.Go(ui.AddRoom()) })
+	}
+	s.header = xwidget.NewPageHeader(s.title(), "", append(actions, offer)...)
 	s.body = xwidget.VBox(look.PageGap, xwidget.NewCard(xwidget.NewText(xwidget.Muted, "Loading your rooms…")))
 	s.page = xwidget.NewPage(s.header, s.body)
 	s.root = container.NewStack(s.page)
 	s.load()
 	return s.root
+}
+
+// manages reports whether the user looks after their trust's rooms, as well as any of their own.
+func manages(desk ui.Desk) bool {
+	return desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
+}
+
+func (s *list) title() string {
+	if manages(s.desk) {
+		return "Our rooms"
+	}
+	return "My rooms"
 }
 
 // FocusSearch focuses the table's search field.
@@ -103,7 +118,7 @@ func (s *list) load() {
 	ui.Load(s.desk.Work(), &s.latest, read, func(m listData, err error) {
 		if err != nil {
 			s.rendered = nil
-			s.header.SetTitle("My rooms", "")
+			s.header.SetTitle(s.title(), "")
 			s.body.Objects = []fyne.CanvasObject{ui.Failure(err, s.load)}
 			s.root.Objects, s.table = []fyne.CanvasObject{s.page}, nil
 			s.root.Refresh()
@@ -127,7 +142,7 @@ func (s *list) show(m listData) {
 		defer s.root.Refresh()
 	}
 	if s.table != nil {
-		s.header.SetTitle("My rooms", "You manage "+xwidget.CountOf(m.counts[allRooms], "room", "rooms")+".")
+		s.header.SetTitle(s.title(), "You manage "+xwidget.CountOf(m.counts[allRooms], "room", "rooms")+".")
 		s.table.show(m)
 		return
 	}
@@ -155,5 +170,8 @@ func buttonTo(desk ui.Desk, kind xwidget.ButtonKind, label string, to ui.Route) 
 // backLink leads to the page that has all the user's rooms.
 func backLink(desk ui.Desk) fyne.CanvasObject {
 	label, to := ownpage.Back(desk.Me(), "All my rooms", ui.To(ui.PageMyRooms))
+	if manages(desk) {
+		label = "All our rooms"
+	}
 	return xwidget.NewLink(label, func() { desk.Go(to) })
 }

@@ -107,7 +107,7 @@ func (m *members) separate(duplicate marketplace.ID, name string) {
 		Body: "This record will get back the rooms, offers, contact details and checks that it had. Anything added since the merge " +
 			"stays with the other record. If placements are stopped, they stay stopped for both until a coordinator resumes them.",
 		Content: []fyne.CanvasObject{xwidget.NewText(xwidget.Body, "If a bed was listed twice and you kept one listing, the "+
-			"other will still not be offered. You can offer it again from the My rooms "+
+			"other will still not be offered. You can offer it again from the Our rooms "+
 			"page. Any nights that were blocked in the listing you kept "+
 			"stay blocked.")},
 		Command: func() marketplace.Command { return membermerge.Undo{Duplicate: duplicate} },
@@ -128,7 +128,7 @@ func (m *members) checkBeds(person marketplace.ID, asked bool) {
 			m.showBeds(person, pairs)
 		case asked:
 			s.desk.Dialog("No rooms seem to be listed twice", xwidget.NewText(xwidget.Body, "This host does not have 2 available "+
-				"listings. If you have paused the duplicate, open the other room in My rooms and select “Join with a duplicate”."), ui.Verb{Text: "Close", Kind: xwidget.Secondary})
+				"listings. If you have paused the duplicate, open the other room in Our rooms and select “Join with a duplicate”."), ui.Verb{Text: "Close", Kind: xwidget.Secondary})
 		}
 	})
 }

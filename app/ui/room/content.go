@@ -60,12 +60,12 @@ func (s *screen) showHeader() {
 	} else {
 		s.ask.SetText("Request this room")
 	}
-	s.change.Hidden = !d.Mine
+	s.manage.Hidden, s.change.Hidden = !d.Mine, !d.Mine
 	s.header.Title, s.header.Subtitle = s.name(), s.subtitle()
 	if s.sent == nil {
-		s.header.SetActions(s.change, s.ask)
+		s.header.SetActions(s.manage, s.change, s.ask)
 	} else {
-		s.header.SetActions(s.change, s.booking)
+		s.header.SetActions(s.manage, s.change, s.booking)
 	}
 	s.page.Refresh()
 }

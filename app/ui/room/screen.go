@@ -49,6 +49,7 @@ type screen struct {
 	body    *fyne.Container
 	ask     *xwidget.Button
 	change  *xwidget.Button
+	manage  *xwidget.Button
 	booking *xwidget.Button // in the place of ask, after the request
 	gallery *xwidget.Gallery
 	photos  *xwidget.Photos
@@ -64,6 +65,7 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 // Content builds the page and begins to load what it shows.
 func (s *screen) Content() fyne.CanvasObject {
 	s.ask = xwidget.NewButton(xwidget.Primary, "Request this room", s.openRequest)
+	s.manage = xwidget.NewButton(xwidget.Quiet, "Calendar and rent", func() { s.desk.Go(ui.ToID(ui.PageMyRooms, s.d.ID)) })
 	s.change = xwidget.NewIconButton(xwidget.Secondary, look.IconEdit, "Edit listing", func() { s.desk.Go(ui.ToID(ui.PageListRoom, s.d.ID)) })
 	s.ask.Hide()
 	s.change.Hide()

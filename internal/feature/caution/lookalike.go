@@ -10,7 +10,7 @@ import (
 // NewListing is a command that lists a room along with other things, such as its photos.
 type NewListing interface{ Listing() marketplace.ListRoom }
 
-const howToJoin = "To join 2 listings, whoever manages them can select “Join with a duplicate” in My rooms, or run settlectl member same-bed."
+const howToJoin = "To join 2 listings, whoever manages them can select “Join with a duplicate” in Our rooms, or run settlectl member same-bed."
 
 // lookalikes returns a private host's other listings with the same title and postcode area.
 func (c *checker) lookalikes(r *marketplace.Room, title string) (all []*marketplace.Room, _ error) {

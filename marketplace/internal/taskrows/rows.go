@@ -266,6 +266,7 @@ type UnreadyRoom struct {
 
 // AwaitedHost is someone whose room a lead has listed, and who is not yet a member.
 type AwaitedHost struct {
+	Phone       string
 	Room        marketplace.ID
 	Name, Email string
 }

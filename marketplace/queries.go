@@ -114,8 +114,12 @@ type Task struct {
 	ForHost bool   `json:"-"` // the reader records a host's answer to a change
 	Host    ID     `json:"-"` // who to approve, if About is their room
 	Quiet   Quiet  `json:",omitempty"`
+	Short   Short  `json:"-"`
 	ways    *[]Way // a pointer, so that tasks can be compared
 }
+
+// Short is a task's wording beside a button that opens the rest. An empty field leaves the usual words.
+type Short struct{ Title, Detail, Button string }
 
 // Quiet is why a task is left off Home and out of its counts. It is empty for a task to do now.
 type Quiet string

@@ -40,7 +40,7 @@ const (
 	PageSharing  Page = "sharing"  // sync status
 	PageSpeakUp  Page = "speak-up" // never kept in the history
 
-	PageCallSheet Page = "call-sheet" // Requests: who, status and text filter it
+	PageCallSheet Page = "call-sheet" // Requests: who, status and text filter it; call selects
 	PagePacks     Page = "packs"      // of many arrivals: see PacksFor
 	PagePayments  Page = "who-pays"   // a trust's default, and what it owes for a month
 	PageDirectory Page = "directory"  // services, groups and events; ID opens one
@@ -147,6 +147,11 @@ func peopleView(view string) Route { return To(PagePeople).Set("view", view) }
 
 // HostsAnswers returns the route of the requests to hosts.
 func HostsAnswers() Route { return To(PageCallSheet).Set("who", "hosts") }
+
+// CallAbout returns the route of Requests with one booking's host, or one pairing's volunteer, selected.
+func CallAbout(id marketplace.ID) Route {
+	return To(PageCallSheet).SetID("call", id).Set("then", "back")
+}
 
 // VolunteerRequests returns the route of the requests to volunteers.
 func VolunteerRequests() Route { return To(PageCallSheet).Set("who", "volunteers") }

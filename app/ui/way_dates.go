@@ -17,7 +17,12 @@ func CallAboutDates(desk Desk, booking marketplace.ID, otherwise func()) {
 	otherwise()
 }
 
-// ChangeDates opens a booking's "Change or extend", with any dates that are not zero.
+// OpenCall opens the call about a booking or pairing.
+func OpenCall(desk Desk, about marketplace.ID) {
+	CallAboutDates(desk, about, func() { desk.Go(CallAbout(about)) })
+}
+
+// ChangeDates opens a booking's "Change", with any dates that are not zero.
 func ChangeDates(booking marketplace.ID, dates marketplace.Range) Route {
 	to := ToID(PageBooking, booking).Set("do", "change")
 	if !dates.Valid() {

@@ -1,6 +1,11 @@
 package notice
 
-import "settle.example/settle/marketplace"
+import (
+	"slices"
+	"strings"
+
+	"settle.example/settle/marketplace"
+)
 
 // Why says in a few words why a lead has to contact the person, for a list. News is named by its [Notice.Label].
 func (n *Notice) Why() string {
@@ -25,6 +30,30 @@ func (n *Notice) Why() string {
 		return n.Label()
 	}
 	return "Has not been emailed"
+}
+
+// HowToContact says how a lead contacts the host or volunteer: a verb, and the number or address.
+func (n *Notice) HowToContact() (verb, at string) {
+	switch {
+	case n.Phone != "":
+		return "Phone", n.Phone
+	case n.Email != "" && n.State == Off && !n.Contact.MailOff && !n.HasLeft && !n.PhoneUnreadable:
+		return "Email", n.Email
+	}
+	return "Contact", n.Number()
+}
+
+// ContactLabel is the button that opens the call: "Phone Hazel".
+func (n *Notice) ContactLabel() string {
+	verb, _ := n.HowToContact()
+	switch given, _, _ := strings.Cut(n.Name, " "); {
+	case n.OfTrust || given == "":
+		return "View request"
+	case slices.Contains([]string{"Dr", "Mr", "Mrs", "Ms", "Miss", "Mx", "Prof"}, strings.TrimSuffix(given, ".")):
+		return verb + " " + n.Name
+	default:
+		return verb + " " + given
+	}
 }
 
 // Jobs lists the guests' jobs, as far as a request may give them.

@@ -146,10 +146,23 @@ func (r *reader) requestText(b booking, row marketplace.BookingRow) text {
 	} else if row.TurnEnds > r.now {
 		by = fmt.Sprintf("Accept or decline by %s. After that, another host may also be asked.", deadlineWords(row.TurnEnds))
 	}
-	return text{
+	rival := r.rivalNote(b.ID)
+	t := text{
 		title:  fmt.Sprintf("%s would like to stay in %s from %s", row.Guest, room, row.Dates),
-		detail: sentences(which, r.whoPays(b.ID), by, standIn, r.rivalNote(b.ID)),
+		detail: sentences(which, r.whoPays(b.ID), by, standIn, rival),
 	}
+	if b.Host != r.me.Person {
+		t.short.Title = fmt.Sprintf("Can %s stay in %s?", row.Guest, room)
+		if standIn != "" {
+			t.short.Title = fmt.Sprintf("Ask %s whether %s can stay", row.HostName, row.Guest)
+		}
+		t.short.Detail = sentences(row.Dates.String()+".", answerBy(row.AnswerBy(r.now)), rival)
+	}
+	return t
+}
+
+func answerBy(deadline marketplace.Instant) string {
+	return "Answer by " + deadline.Date().Long() + "."
 }
 
 // rivalNote says if accepting a request would rule out another.
@@ -183,7 +196,10 @@ func (r *reader) confirmText(b booking, row marketplace.BookingRow) text {
 	cautions, _ := r.beforeConfirming(b.ID, caution.Read)
 	detail = sentences(detail, cautions)
 	host := cmp.Or(row.HostName, "The host")
-	return text{title: fmt.Sprintf("%s has accepted the request for %s to stay from %s", host, row.Guest, row.Dates), detail: detail}
+	t := text{title: fmt.Sprintf("%s has accepted the request for %s to stay from %s", host, row.Guest, row.Dates), detail: detail}
+	t.short.Title = fmt.Sprintf("%s has accepted the request for %s", host, row.Guest)
+	t.short.Detail = sentences("Confirm the booking by "+deadlineWords(b.Deadline)+".", cautions)
+	return t
 }
 
 // findChanges finds the earliest open proposal from the other side.
@@ -219,7 +235,8 @@ func (r *reader) findChanges(b booking) {
 				title: fmt.Sprintf("Can the booking for %s be changed to %s?", row.Guest, strings.Join(proposed, " at ")),
 				detail: sentences(fmt.Sprintf("%s is currently booked from %s at %s.", row.RoomTitle, row.Dates, row.Week.Week()),
 					r.termsAfter(b.ID, c), fmt.Sprintf("Accept or decline the change by %s.", deadlineWords(c.Deadline))),
-				also: also, forHost: c.By == marketplace.SideGuest && b.Host != r.me.Person,
+				short: r.shortChange(b, c, row, strings.Join(proposed, " at ")),
+				also:  also, forHost: c.By == marketplace.SideGuest && b.Host != r.me.Person,
 			}
 		})
 	}

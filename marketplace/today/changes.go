@@ -31,11 +31,20 @@ func (r *reader) awaitedChangeText(b booking, c taskrows.Change, row marketplace
 		asked = "is being asked by email"
 	}
 	return text{
+		short: marketplace.Short{Detail: sentences(warning, r.shortChange(b, c, row, proposed).Detail)},
 		title: fmt.Sprintf("%s %s to change the booking for %s", cmp.Or(row.HostName, "The host"), asked, row.Guest),
 		detail: sentences(warning, fmt.Sprintf("The proposal is for %s. %s is currently booked from %s at %s. Record the host’s answer by %s.",
 			proposed, row.RoomTitle, row.Dates, row.Week.Week(), deadlineWords(c.Deadline))),
 		forHost: true,
 	}, true
+}
+
+// shortChange is empty for the host, who decides from the whole text.
+func (r *reader) shortChange(b booking, c taskrows.Change, row marketplace.BookingRow, proposed string) marketplace.Short {
+	if b.Host == r.me.Person {
+		return marketplace.Short{}
+	}
+	return marketplace.Short{Title: "Can the booking for " + row.Guest + " be changed?", Detail: sentences(proposed+".", answerBy(c.Deadline))}
 }
 
 func (r *reader) addCorrectedRent(b booking, c taskrows.Change) {
@@ -45,6 +54,7 @@ func (r *reader) addCorrectedRent(b booking, c taskrows.Change) {
 			return awaited
 		}
 		return text{
+			short: r.shortChange(b, c, row, proposed),
 			title: fmt.Sprintf("Should the rent for %s be %s?", row.Guest, proposed),
 			detail: sentences(fmt.Sprintf("The booking for %s from %s is recorded at %s.", row.RoomTitle, row.WholeStay(), row.Week.Week()),
 				r.termsAfter(b.ID, c), fmt.Sprintf("Accept or decline the change by %s.", deadlineWords(c.Deadline))),

@@ -135,25 +135,42 @@ func (r *reader) phoneText(all []notice.Notice) text {
 	if n.NeedsAnswer() {
 		t.answers = answerWays(all)
 	}
-	switch {
+	t.short = r.shortCall(all)
+	switch verb, _ := n.HowToContact(); {
 	case n.ForCoordinator:
+		t.short = marketplace.Short{}
 		t.title = "Ask " + r.overseer() + " to contact " + n.Who()
 		return t // they are stopped, so the title does not link them to a guest
 	case !n.MayAnswer && (n.Phone == "" || n.NeedsAnswer()):
 		leads := marketplace.LeadsToAsk(r.View(), n.Org)
+		t.short = marketplace.Short{}
 		t.title = "Ask " + leads + " to phone " + n.Who()
 		if n.LeftToOthers {
 			t.title = plural.Capital(leads) + " has a task to phone " + n.Who()
 		}
 	case n.Phone != "":
 		t.title += " on " + n.Phone
-	case n.Email != "" && n.State == notice.Off && !n.Contact.MailOff && !n.HasLeft && !n.PhoneUnreadable:
+	case verb == "Email":
 		t.title = "Please email " + n.Who()
 	default:
 		t.detail = sentences(t.detail, n.Number()+".")
 	}
 	t.title += " " + r.whyPhone(all)
 	return t
+}
+
+// shortCall keeps the whole text after an early departure, because a lead who dials from Home must read its warning.
+func (r *reader) shortCall(call []notice.Notice) marketplace.Short {
+	n := &call[0]
+	verb, contact := n.HowToContact()
+	s := marketplace.Short{Button: n.ContactLabel()}
+	if !n.LeftEarly {
+		s.Title, s.Detail = verb+" "+n.Who()+" "+r.whyPhone(call), contact+" · "+n.Why()
+	}
+	if !n.LeftEarly && n.NeedsAnswer() && n.Due > r.now {
+		s.Detail = contact + " · Answer needed by " + deadlineWords(n.Due)
+	}
+	return s
 }
 
 // findNewNumbers never puts a guest back in touch with someone who is stopped.

@@ -306,6 +306,7 @@ type task struct {
 // text is what a task says and offers.
 type text struct {
 	title, detail, also string
+	short               marketplace.Short
 	why                 string // see [marketplace.Task.Why]
 	ways                []marketplace.Way
 	answers             []marketplace.Way // further ways, for the request that it covers
@@ -337,13 +338,17 @@ func (r *reader) wordTasks(tasks []task) []marketplace.Task {
 			w.also = sentences(w.also, "Their pack still gives the old room, so send an update once the new one is confirmed.")
 		}
 		w.title = strings.ReplaceAll(w.title, " A colleague", " "+unnamed) // a guest whose name is erased or cannot be read
+		w.short.Title = strings.ReplaceAll(w.short.Title, " A colleague", " "+unnamed)
 		if t.landing && !w.saysWhen {
 			a := r.ArrivalRow(t.arrival)
 			w.detail = sentences(r.whoArrivesWhen(&a)+".", w.detail)
+			if w.short.Detail != "" {
+				w.short.Detail = sentences(r.whoArrivesWhen(&a)+".", w.short.Detail)
+			}
 		}
 		all[i] = marketplace.Task{
 			Kind: t.kind, About: t.about, Due: t.due, Overdue: r.isOverdue(t), Title: w.title, Detail: w.detail, Also: w.also,
-			Why: w.why, ForHost: w.forHost, Host: w.host, Outing: t.others != nil && len(*t.others) > 0, Quiet: t.quiet,
+			Why: w.why, Short: w.short, ForHost: w.forHost, Host: w.host, Outing: t.others != nil && len(*t.others) > 0, Quiet: t.quiet,
 		}
 		all[i].MendedBy(w.ways)
 	}

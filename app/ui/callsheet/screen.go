@@ -5,6 +5,7 @@ package callsheet
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
@@ -27,6 +28,9 @@ type screen struct {
 	after  xwidget.After
 	latest ui.Latest
 	filter filter
+
+	asked    marketplace.ID // the booking or pairing whose call the route opens
+	unchosen bool           // that call has gone, so nobody is selected until the user chooses
 
 	items    []*item          // as they are stored
 	finished []*item          // what the user has finished during this visit
@@ -74,10 +78,11 @@ func New(desk ui.Desk, data notice.Source) ui.Screen {
 	return &screen{desk: desk, data: data, after: xwidget.RealTime}
 }
 
-// Open makes the page for a route, whose parameters are who (hosts or volunteers), status and text.
+// Open makes the page for a route, whose parameters are who (hosts or volunteers), status, text and call.
 func Open(desk ui.Desk, data Data, r ui.Route, after xwidget.After) ui.Screen {
 	s := New(desk, data).(*screen)
 	s.after, s.filter = after, filter{r.Get("who"), r.Get("status"), r.Get("text")}
+	s.asked = r.GetID("call")
 	return s
 }
 
@@ -155,7 +160,7 @@ func (s *screen) setFilter(f filter) {
 	if f == s.filter {
 		return
 	}
-	s.filter, s.rows = f, nil
+	s.filter, s.rows, s.unchosen = f, nil, false
 	s.desk.Replace(ui.To(ui.PageCallSheet).Set("who", f.who).Set("status", f.status).Set("text", f.text))
 	if s.grid.Select(-1); s.loaded {
 		s.show()
@@ -262,7 +267,7 @@ func (s *screen) current() *row {
 
 func (s *screen) show() {
 	items, matches := s.shownItems(), s.filter.matcher()
-	matching := those(items, matches)
+	matching, asked := those(items, matches), s.takeAsked(items)
 	current := s.filter.tab(matching)
 	if len(matching) > 0 { // the tab must not change while the user works through it
 		s.filter.status = current.status
@@ -276,7 +281,9 @@ func (s *screen) show() {
 	s.showEmails()
 	s.stopButton.Hidden = len(stopsOf(s.found())) == 0
 	s.header.Subtitle = summary(items)
-	if s.grid.Reload(); s.grid.Current() < 0 {
+	if s.grid.Reload(); asked != nil {
+		s.grid.Select(slices.IndexFunc(s.rows, func(r *row) bool { return r.key == asked.key }))
+	} else if s.grid.Current() < 0 && !s.unchosen {
 		s.grid.Select(0)
 	}
 	s.showPane()
@@ -287,6 +294,24 @@ func (s *screen) show() {
 		return
 	}
 	s.put(s.list)
+}
+
+// takeAsked returns the call that the route opens, once, and turns to its tab. If the call has gone, nobody is selected,
+// because a lead who has already dialled could read out someone else's.
+func (s *screen) takeAsked(items []*item) *item {
+	id := s.asked
+	if id.IsZero() {
+		return nil
+	}
+	s.asked = marketplace.ID{}
+	s.desk.Replace(ui.To(ui.PageCallSheet))
+	found := those(items, func(it *item) bool { return it.id == id && (it.needsCall() || it.canAnswer()) })
+	if s.unchosen = len(found) == 0; s.unchosen {
+		s.desk.Toast("That call is no longer needed.", nil)
+		return nil
+	}
+	s.filter.status = filter{}.tab(found).status
+	return found[0]
 }
 
 func (s *screen) put(content fyne.CanvasObject) {

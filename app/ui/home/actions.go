@@ -21,7 +21,7 @@ func (s *screen) actions() []fyne.CanvasObject {
 	reminders := to("Reminders", ui.Reminders())
 	switch roles := s.desk.Me().Roles; {
 	case roles.Has(marketplace.RoleLead):
-		return []fyne.CanvasObject{reminders, offer, mainJob("Find a room", ui.To(ui.PageFind))}
+		return []fyne.CanvasObject{reminders, to("Offer help", ui.To(ui.PageOffer)), to("Add a room", ui.AddRoom()), mainJob("Find a room", ui.To(ui.PageFind))}
 	case roles.Has(marketplace.RoleGuardian): // the same whether or not there are any
 		concerns := mainJob("Check for concerns", ui.To(ui.PageSpeakUp).Set("show", "concerns"))
 		if roles.Has(marketplace.RoleCoordinator) {

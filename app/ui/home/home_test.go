@@ -10,12 +10,15 @@ import (
 	"settle.example/settle/app/ui/home"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
 )
 
 type data struct {
+	*sqlite.Store
 	today  marketplace.Today
 	err    error
 	lost   marketplace.BookingDetail
@@ -39,6 +42,22 @@ func (d *data) Alternatives(context.Context, marketplace.ID) ([]marketplace.Room
 func (*data) JourneyCounts(context.Context) ([]marketplace.Task, error) { return nil, nil }
 
 func (d *data) Today(context.Context) (marketplace.Today, error) { return d.today, d.err }
+
+func (d *data) Agenda(context.Context, today.Query) (today.Agenda, error) {
+	return today.Agenda{Today: d.today, Summary: today.Summary{First: d.today.Tasks, Urgent: len(d.today.Tasks)}}, d.err
+}
+
+func (d *data) Home(ctx context.Context, q today.Query) (roster.Home, error) {
+	return homeOf(d.Agenda(ctx, q))
+}
+
+func homeOf(a today.Agenda, err error) (roster.Home, error) { return roster.Home{Agenda: a}, err }
+
+func TestHomeWorksWithOnlyTheReleasedQueries(t *testing.T) {
+	desk := uitest.New(t)
+	desk.Put(home.New(desk, struct{ home.Data }{&data{today: busy()}}, ui.To(ui.PageHome)))
+	uitest.Wants(t, desk.Page(), "Release the nights of 7 December to 4 January?")
+}
 
 // texts is everything that a page says.
 func texts(o fyne.CanvasObject) map[string]bool {
@@ -68,7 +87,7 @@ func busy() marketplace.Today {
 
 func TestHomeSaysWhatNeedsThePersonAndLeadsThere(t *testing.T) {
 	desk := uitest.New(t)
-	s := home.New(desk, &data{today: busy()}, ui.To(ui.PageHome))
+	s := home.New(desk, &data{Store: empty.Store, today: busy()}, ui.To(ui.PageHome))
 	uitest.Shot(t, desk, "home", s)
 	said := texts(desk.Window().Content())
 	for _, want := range []string{"Good morning, Siân", "Release the nights of 7 December to 4 January?", "Saturday 21 November 2026"} {
@@ -84,7 +103,7 @@ func TestHomeSaysWhatNeedsThePersonAndLeadsThere(t *testing.T) {
 
 func TestACalmDayOffersTheNextUsefulThing(t *testing.T) {
 	desk := uitest.New(t)
-	s := home.New(desk, &data{}, ui.To(ui.PageHome))
+	s := home.New(desk, &data{Store: empty.Store}, ui.To(ui.PageHome))
 	uitest.Shot(t, desk, "home-calm", s)
 	if !texts(desk.Window().Content())["You have no tasks today"] {
 		t.Fatal("it does not say that nothing waits")
@@ -97,7 +116,7 @@ func TestACalmDayOffersTheNextUsefulThing(t *testing.T) {
 
 func TestAFailureIsASentenceWithAWayOn(t *testing.T) {
 	desk := uitest.New(t)
-	d := &data{err: marketplace.Errorf(marketplace.Damaged, "The database is damaged.")}
+	d := &data{Store: empty.Store, err: marketplace.Errorf(marketplace.Damaged, "The database is damaged.")}
 	desk.Put(home.New(desk, d, ui.To(ui.PageHome)))
 	d.err, d.today = nil, busy()
 	uitest.Press(t, desk, "Try again")
@@ -110,6 +129,7 @@ func TestAConflictIsToldWithOtherRoomsToAskFor(t *testing.T) {
 	dates := marketplace.Range{From: marketplace.NewDate(2026, 12, 7), To: marketplace.NewDate(2027, 1, 4)}
 	task := marketplace.Task{Kind: marketplace.TaskConflict, About: marketplace.ID{9}, Title: "The booking of Merrow for Amara Osei is in conflict", Detail: "Find another room together now."}
 	d := &data{
+		Store: empty.Store,
 		today: marketplace.Today{TotalTasks: 2, Tasks: []marketplace.Task{task, busy().Tasks[1]}},
 		lost: marketplace.BookingDetail{
 			BookingRow: marketplace.BookingRow{Booking: marketplace.ID{9}, Dates: dates, Week: 9600, Guest: "Amara Osei", GuestOrg: "RA2", Side: marketplace.SideGuest},
@@ -147,7 +167,7 @@ func TestHomeIsConfidentialWhileItShowsAnIncident(t *testing.T) {
 	for kind, want := range map[marketplace.TaskKind]bool{
 		"see_incident": true, "confirmed_by_host": true, today.TaskUnhappyGuest: true, marketplace.TaskAnswerRequest: false,
 	} {
-		s := home.New(uitest.New(t), &data{today: marketplace.Today{Tasks: []marketplace.Task{{Kind: kind}}}}, ui.To(ui.PageHome))
+		s := home.New(uitest.New(t), &data{Store: empty.Store, today: marketplace.Today{Tasks: []marketplace.Task{{Kind: kind}}}}, ui.To(ui.PageHome))
 		s.Content()
 		expect.Equal(t, s.(interface{ Confidential() bool }).Confidential(), want, kind)
 	}

@@ -117,7 +117,7 @@ func (s *screen) list(d pageData) fyne.CanvasObject {
 	if to < d.TotalTasks {
 		pages = append(pages, s.buttonTo("Next page", s.route.Set("from", strconv.Itoa(to))))
 	}
-	return xwidget.VBox(look.Space16, xwidget.NewCard(xwidget.Ruled(rows...)), xwidget.Row(look.Space8, pages...))
+	return xwidget.VBox(look.Space16, xwidget.NewCard(taskList(rows)), xwidget.Row(look.Space8, pages...))
 }
 
 func inNeedAt(org string) ui.Route {

@@ -15,7 +15,7 @@ import (
 func openLines(t *testing.T, lines ...today.Line) (*uitest.Desk, ui.Screen) {
 	desk := uitest.New(t)
 	desk.Person.Roles = m.RoleLead
-	page := home.New(desk, &agenda{summary: today.Summary{Lines: lines}}, ui.To(ui.PageHome))
+	page := home.New(desk, &agenda{data: data{Store: empty.Store}, summary: today.Summary{Lines: lines}}, ui.To(ui.PageHome))
 	desk.Put(page)
 	return desk, page
 }

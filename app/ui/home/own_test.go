@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/rentpaid"
+	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/today"
@@ -42,6 +43,10 @@ func (*threeTasks) Agenda(context.Context, today.Query) (a today.Agenda, _ error
 	return a, nil
 }
 
+func (d *threeTasks) Home(ctx context.Context, q today.Query) (roster.Home, error) {
+	return homeOf(d.Agenda(ctx, q))
+}
+
 func TestEachTaskIsShownOnceAsACardOrARow(t *testing.T) {
 	for name, c := range map[string]struct {
 		roles m.Roles
@@ -55,7 +60,7 @@ func TestEachTaskIsShownOnceAsACardOrARow(t *testing.T) {
 	} {
 		desk := uitest.New(t)
 		desk.Person.Roles = c.roles
-		desk.Put(home.NewWith(desk, &threeTasks{}, ui.To(ui.PageHome), cards{c.err}))
+		desk.Put(home.NewWith(desk, &threeTasks{data: data{Store: empty.Store}}, ui.To(ui.PageHome), cards{c.err}))
 		for _, words := range c.once {
 			texts := slices.DeleteFunc(uitest.All[*xwidget.Text](desk.Page()), func(x *xwidget.Text) bool { return x.Content != words })
 			expect.Len(t, texts, 1, name, words)
@@ -76,7 +81,7 @@ func (d *overpaid) HostRent(_ context.Context, host m.ID) (rentpaid.Amounts, err
 func TestALeadWhoHostsIsWarnedUntilTheyRepay(t *testing.T) {
 	desk := uitest.New(t)
 	desk.Person.Roles = m.RoleLead | m.RoleHost
-	d := &overpaid{rent: map[m.ID]rentpaid.Amounts{desk.Person.Person: {{Pence: -70_00, State: rentpaid.Sent, Recovery: true}}}}
+	d := &overpaid{threeTasks: threeTasks{data{Store: empty.Store}}, rent: map[m.ID]rentpaid.Amounts{desk.Person.Person: {{Pence: -70_00, State: rentpaid.Sent, Recovery: true}}}}
 	page := home.NewWith(desk, d, ui.To(ui.PageHome), cards{})
 	desk.Put(page)
 	uitest.Wants(t, desk.Page(), "You have £70 to repay", "Ada’s task")

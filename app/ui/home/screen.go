@@ -220,7 +220,7 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Today", Body: "These tasks are urgent, or are due by midday on the next weekday. " +
 			"Each guest is usually only listed once. The number beside Home in the menu only counts these tasks."},
 		{Heading: "Your other tasks", Body: "The most pressing come first. More than 3 of the same type share a row. Select its button to see the full list. " +
-			"Late tasks have a red icon."},
+			"Late tasks have a red icon. Select “More” for a task’s other actions."},
 	}
 	add := func(roles marketplace.Roles, heading, body string) {
 		if s.desk.Me().Roles.Has(roles) {

@@ -98,7 +98,7 @@ func taskCard(title string, rows []fyne.CanvasObject) []fyne.CanvasObject {
 	if len(rows) == 0 {
 		return nil
 	}
-	return []fyne.CanvasObject{xwidget.NewTitledCard(title, xwidget.Ruled(rows...))}
+	return []fyne.CanvasObject{xwidget.NewCard(xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Heading, title), taskList(rows)))}
 }
 
 // pastoralCard is for a pastoral contact, who has no Arrivals in the menu.

@@ -9,6 +9,8 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/asplanned"
+	"settle.example/settle/app/internal/plannedform"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/home"
 	"settle.example/settle/app/ui/uitest"
@@ -34,9 +36,13 @@ func (d *agenda) Agenda(_ context.Context, q today.Query) (today.Agenda, error) 
 	return a, nil
 }
 
+func (d *agenda) Home(ctx context.Context, q today.Query) (roster.Home, error) {
+	return homeOf(d.Agenda(ctx, q))
+}
+
 func TestALineLeadsToTheLastTaskOfItsKind(t *testing.T) {
 	desk := uitest.New(t)
-	d := &agenda{summary: today.Summary{Lines: []today.Line{{Kind: marketplace.TaskPlaceArrival, Title: "45 people need a bed", Button: "Find beds"}}}}
+	d := &agenda{data: data{Store: empty.Store}, summary: today.Summary{Lines: []today.Line{{Kind: marketplace.TaskPlaceArrival, Title: "45 people need a bed", Button: "Find beds"}}}}
 	desk.Put(home.New(desk, d, ui.To(ui.PageHome)))
 	for i, button := range []string{"Find beds", "Next page", "Next page"} {
 		uitest.Press(t, desk, button)
@@ -48,14 +54,20 @@ func TestALineLeadsToTheLastTaskOfItsKind(t *testing.T) {
 
 func TestEveryKindHasAButtonThatLeadsSomewhere(t *testing.T) {
 	desk := uitest.New(t)
-	for i, kind := range append(today.Kinds(), today.FirstSteps()[1:]...) {
+	inDialog := map[marketplace.TaskKind]asplanned.Kind{marketplace.TaskMarkArrived: asplanned.Arrival, marketplace.TaskMarkLeft: asplanned.Departure}
+	for _, kind := range append(today.Kinds(), today.FirstSteps()[1:]...) {
 		summary := today.Summary{First: []marketplace.Task{{Kind: kind, Title: "A task"}}}
 		if slices.Contains(today.FirstSteps(), kind) {
 			summary = today.Summary{FirstSteps: summary.First}
 		}
-		desk.Put(home.New(desk, &agenda{summary: summary}, ui.To(ui.PageHome)))
+		desk.Put(home.New(desk, &agenda{data: data{Store: empty.Store}, summary: summary}, ui.To(ui.PageHome)))
+		if planned, ok := inDialog[kind]; ok {
+			uitest.Wants(t, desk.Page(), plannedform.Label(planned))
+			continue
+		}
+		desk.Routes = nil
 		uitest.Press(t, desk, today.KindOf(kind).Button)
-		if desk.Routes[i].Page == "" {
+		if desk.Routes[0].Page == "" {
 			t.Errorf("%s has no page", kind)
 		}
 	}
@@ -63,7 +75,7 @@ func TestEveryKindHasAButtonThatLeadsSomewhere(t *testing.T) {
 
 func TestFirstStepsReplaceTheZerosUntilDoneOrSkipped(t *testing.T) {
 	desk := uitest.New(t)
-	d := &agenda{summary: today.Summary{FirstSteps: []marketplace.Task{
+	d := &agenda{data: data{Store: empty.Store}, summary: today.Summary{FirstSteps: []marketplace.Task{
 		{Kind: today.StepCap, Title: "Check the rent cap"}, {Kind: today.StepRooms, Title: "Add your rooms"},
 	}}}
 	desk.Put(home.New(desk, d, ui.To(ui.PageHome)))
@@ -77,21 +89,21 @@ func TestFirstStepsReplaceTheZerosUntilDoneOrSkipped(t *testing.T) {
 
 func TestArrivalsThatDoNotFitAreCounted(t *testing.T) {
 	desk := uitest.New(t)
-	desk.Put(home.New(desk, &agenda{summary: today.Summary{Arriving: 9, ArrivingShown: 4}}, ui.To(ui.PageHome)))
+	desk.Put(home.New(desk, &agenda{data: data{Store: empty.Store}, summary: today.Summary{Arriving: 9, ArrivingShown: 4}}, ui.To(ui.PageHome)))
 	uitest.Wants(t, desk.Page(), "9 people are arriving today or tonight")
 }
 
 func TestAHostDoesNotSeeALeadsFigures(t *testing.T) {
 	desk := uitest.New(t)
 	desk.Person.Roles = marketplace.RoleHost
-	desk.Put(home.New(desk, &agenda{}, ui.To(ui.PageHome)))
+	desk.Put(home.New(desk, &agenda{data: data{Store: empty.Store}}, ui.To(ui.PageHome)))
 	expect.Equal(t, len(uitest.All[*xwidget.StatTile](desk.Page())), 1)
 }
 
 func TestNoTasksDoesNotMeanNoConcerns(t *testing.T) {
 	desk := uitest.New(t)
 	desk.Person.Roles = marketplace.RoleGuardian
-	desk.Put(home.New(desk, &agenda{}, ui.To(ui.PageHome)))
+	desk.Put(home.New(desk, &agenda{data: data{Store: empty.Store}}, ui.To(ui.PageHome)))
 	uitest.Wants(t, desk.Page(), "Concerns that colleagues raise never appear on the Home page")
 	uitest.Press(t, desk, "Check for concerns")
 	expect.Equal(t, desk.Routes, []ui.Route{ui.To(ui.PageSpeakUp).Set("show", "concerns")})
@@ -100,7 +112,7 @@ func TestNoTasksDoesNotMeanNoConcerns(t *testing.T) {
 func TestACoordinatorWhoIsAGuardianHasReminders(t *testing.T) {
 	desk := uitest.New(t)
 	desk.Person.Roles = marketplace.RoleGuardian | marketplace.RoleCoordinator
-	desk.Put(home.New(desk, &agenda{}, ui.To(ui.PageHome)))
+	desk.Put(home.New(desk, &agenda{data: data{Store: empty.Store}}, ui.To(ui.PageHome)))
 	uitest.Wants(t, desk.Page(), "Reminders", "Check for concerns")
 }
 
@@ -108,7 +120,7 @@ func TestAVolunteerIsLedToTheirOwnPage(t *testing.T) {
 	for _, kind := range []marketplace.TaskKind{marketplace.TaskAnswerPairing, marketplace.TaskFinishPairing} {
 		desk := uitest.New(t)
 		desk.Person.Roles = marketplace.RoleVolunteer
-		d := &agenda{summary: today.Summary{Lines: []today.Line{{Kind: kind, Title: "2 requests", Button: "View requests"}}}}
+		d := &agenda{data: data{Store: empty.Store}, summary: today.Summary{Lines: []today.Line{{Kind: kind, Title: "2 requests", Button: "View requests"}}}}
 		desk.Put(home.New(desk, d, ui.To(ui.PageHome)))
 		uitest.Lacks(t, desk.Page(), "Staying now")
 		uitest.Press(t, desk, "View requests")
@@ -118,10 +130,10 @@ func TestAVolunteerIsLedToTheirOwnPage(t *testing.T) {
 
 func TestAReadOnlyComputerSaysSo(t *testing.T) {
 	desk := uitest.New(t)
-	desk.Put(home.New(desk, &agenda{}, ui.To(ui.PageHome)))
+	desk.Put(home.New(desk, &agenda{data: data{Store: empty.Store}}, ui.To(ui.PageHome)))
 	uitest.Lacks(t, desk.Page(), "You cannot make changes")
 	desk.Person = marketplace.Me{}
-	desk.Put(home.New(desk, &agenda{}, ui.To(ui.PageHome)))
+	desk.Put(home.New(desk, &agenda{data: data{Store: empty.Store}}, ui.To(ui.PageHome)))
 	uitest.Wants(t, desk.Page(), "You cannot make changes")
 }
 
@@ -131,7 +143,7 @@ func TestAnIncidentIsAboveEverythingElse(t *testing.T) {
 		{Kind: "see_incident", About: marketplace.ID{7}, Title: "Safety incident about Hana Host needs an owner"},
 		{Kind: marketplace.TaskPlaceArrival, Title: "Grace needs a bed"},
 	}}
-	desk.Put(home.New(desk, &agenda{summary: summary}, ui.To(ui.PageHome)))
+	desk.Put(home.New(desk, &agenda{data: data{Store: empty.Store}, summary: summary}, ui.To(ui.PageHome)))
 	_, after, _ := strings.Cut(uitest.Painted(desk.Page()), "Safety incident")
 	if !strings.Contains(after, today.ArrivingHeadline(3)) || !strings.Contains(after, "Grace") || strings.Contains(after, "Safety incident") {
 		t.Errorf("after the incident comes %q", after)
@@ -147,7 +159,7 @@ func TestSafetyTasksOpenTheirTabs(t *testing.T) {
 	} {
 		desk := uitest.New(t)
 		summary := today.Summary{First: []marketplace.Task{{Kind: kind, About: marketplace.ID{7}, Title: "A task"}}}
-		desk.Put(home.New(desk, &agenda{summary: summary}, ui.To(ui.PageHome)))
+		desk.Put(home.New(desk, &agenda{data: data{Store: empty.Store}, summary: summary}, ui.To(ui.PageHome)))
 		uitest.Press(t, desk, today.KindOf(kind).Button)
 		expect.Equal(t, desk.Routes[0].String(), want)
 	}
@@ -155,7 +167,7 @@ func TestSafetyTasksOpenTheirTabs(t *testing.T) {
 
 func TestTheLineOfMissingBedsGoesBetweenSafetyAndOtherTasks(t *testing.T) {
 	desk, want := uitest.New(t), []string{"Move Ada", "2 people need a bed", "Cy arrives today"}
-	desk.Put(home.New(desk, &agenda{summary: today.Summary{
+	desk.Put(home.New(desk, &agenda{data: data{Store: empty.Store}, summary: today.Summary{
 		First: []marketplace.Task{{Kind: "move_guest", Title: want[0]}, {Kind: "arrives_today", Title: want[2]}}, BelowBeds: 1,
 		Lines: []today.Line{{Kind: marketplace.TaskPlaceArrival, Title: want[1], Button: "Find beds", NoBed: true, Urgent: true}},
 	}}, ui.To(ui.PageHome)))
@@ -177,7 +189,7 @@ func TestHelpCoversOnlyTheReadersJob(t *testing.T) {
 		desk := uitest.New(t)
 		desk.Person.Roles = roles
 		var headings []string
-		for _, section := range home.New(desk, &agenda{}, ui.To(ui.PageHome)).(ui.Helper).Help() {
+		for _, section := range home.New(desk, &agenda{data: data{Store: empty.Store}}, ui.To(ui.PageHome)).(ui.Helper).Help() {
 			headings = append(headings, section.Heading)
 		}
 		expect.Equal(t, headings, want)
@@ -187,6 +199,7 @@ func TestHelpCoversOnlyTheReadersJob(t *testing.T) {
 func TestATrustsLineOpensWhatItCounts(t *testing.T) {
 	desk := uitest.New(t)
 	desk.Put(home.New(desk, &agenda{
+		data:    data{Store: empty.Store},
 		summary: today.Summary{Lines: []today.Line{{Kind: marketplace.TaskPlaceArrival, Button: "Find beds"}}},
 		trusts:  []today.Trust{{Org: "RXX", Tasks: 2, Steps: true}},
 	}, ui.To(ui.PageHome)))
@@ -200,7 +213,7 @@ func TestATrustsLineOpensWhatItCounts(t *testing.T) {
 
 func TestAnOfferedRoomIsAboveTheFirstSteps(t *testing.T) {
 	desk := uitest.New(t)
-	desk.Put(home.New(desk, &agenda{summary: today.Summary{
+	desk.Put(home.New(desk, &agenda{data: data{Store: empty.Store}, summary: today.Summary{
 		Lines:      []today.Line{{Kind: "see_offered_room", Title: "2 rooms have been offered", Button: "View approvals"}},
 		FirstSteps: []marketplace.Task{{Kind: today.StepCap}},
 	}}, ui.To(ui.PageHome)))
@@ -211,7 +224,7 @@ func TestAnOfferedRoomIsAboveTheFirstSteps(t *testing.T) {
 
 func TestGuestsWhoseArrivalIsNotRecordedAreAboveTheFirstSteps(t *testing.T) {
 	desk := uitest.New(t)
-	d := &scheme{home: roster.Home{UnrecordedGuests: 3}}
+	d := &scheme{agenda: agenda{data: data{Store: empty.Store}}, home: roster.Home{UnrecordedGuests: 3}}
 	d.home.Summary = today.Summary{
 		Lines:      []today.Line{{Kind: marketplace.TaskJourneySteps, Title: today.UnheardHeadline(3), Button: "View list", Unheard: true}},
 		FirstSteps: []marketplace.Task{{Kind: today.StepCap}},
@@ -226,7 +239,7 @@ func TestRemindersGoWhenDismissed(t *testing.T) {
 	for kind, button := range map[marketplace.TaskKind]string{today.TaskNewerRents: "Dismiss", "review_law": "Hide for this tax year"} {
 		desk := uitest.New(t)
 		line := today.Line{Kind: kind, Only: &marketplace.Task{Kind: kind}}
-		desk.Put(home.New(desk, &agenda{summary: today.Summary{Lines: []today.Line{line}}}, ui.To(ui.PageHome)))
+		desk.Put(home.New(desk, &agenda{data: data{Store: empty.Store}, summary: today.Summary{Lines: []today.Line{line}}}, ui.To(ui.PageHome)))
 		uitest.Press(t, desk, button)
 		uitest.Wants(t, desk.Page(), "You have no tasks today")
 	}
@@ -235,7 +248,7 @@ func TestRemindersGoWhenDismissed(t *testing.T) {
 func TestAGuardianIsNeverToldThatThereIsNothingToDo(t *testing.T) {
 	desk := uitest.New(t)
 	desk.Person.Roles = marketplace.RoleGuardian
-	desk.Put(home.New(desk, &agenda{}, ui.To(ui.PageHome)))
+	desk.Put(home.New(desk, &agenda{data: data{Store: empty.Store}}, ui.To(ui.PageHome)))
 	uitest.Wants(t, desk.Page(), "Check Speak up for concerns")
 	expect.Lacks(t, uitest.Said(desk.Page()), "no tasks")
 }

@@ -1,6 +1,7 @@
 package home
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -74,6 +75,8 @@ func taskRoute(t marketplace.Task) ui.Route {
 	switch {
 	case t.Kind == today.TaskMemberReminder:
 		return ui.ToID(ui.PagePeople, t.About)
+	case t.Kind == notice.TaskTelephone:
+		return ui.CallAbout(t.About)
 	case t.Kind == taskRenewApproval:
 		return topic.list.Set("show", "expiring")
 	case today.KindOf(t.Kind).Topic == today.TopicApprovals:
@@ -99,11 +102,15 @@ func (s *screen) taskRows(d pageData, tasks []marketplace.Task) (rows []fyne.Can
 
 // task shows a task with its ways, best first, or else a button to its page.
 func (s *screen) task(t marketplace.Task) fyne.CanvasObject {
-	t = s.withNearDates(t)
-	if s.wide {
-		return xwidget.WithActions(taskLeast, taskRow(t), s.taskButtons(t)...)
+	if !s.leads() {
+		return taskRow(s.withNearDates(t), s.taskButtons(t)...)
 	}
-	return taskRow(t, s.taskButtons(t)...)
+	t.Title, t.Detail = cmp.Or(t.Short.Title, t.Title), cmp.Or(t.Short.Detail, t.Detail)
+	return xwidget.WithActions(taskLeast, taskRow(s.withNearDates(t)), oneButton(s.taskButtons(t))...)
+}
+
+func (s *screen) leads() bool {
+	return s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
 }
 
 func (s *screen) withNearDates(t marketplace.Task) marketplace.Task {
@@ -118,7 +125,7 @@ func (s *screen) taskButtons(t marketplace.Task) []fyne.CanvasObject {
 		return []fyne.CanvasObject{record}
 	}
 	if call, ok := catchup.In(&t); ok {
-		return []fyne.CanvasObject{s.callButtons(call)}
+		return s.callButtons(call)
 	}
 	buttons := ui.WayButtons(s.desk, t.Ways())
 	switch kind := today.KindOf(t.Kind); {
@@ -127,47 +134,57 @@ func (s *screen) taskButtons(t marketplace.Task) []fyne.CanvasObject {
 	case slices.Contains(today.Dismissible(), t.Kind):
 		return []fyne.CanvasObject{s.buttonTo(kind.Button, taskRoute(t)), s.hideButton("Hide for this tax year", t.Kind)}
 	case t.Kind == notice.TaskTelephone:
-		button := ui.CompactButton(xwidget.Secondary, kind.Button, func() { ui.CallAboutDates(s.desk, t.About, func() { s.desk.Go(taskRoute(t)) }) })
-		return []fyne.CanvasObject{button}
+		return []fyne.CanvasObject{ui.CompactButton(xwidget.Secondary, cmp.Or(t.Short.Button, kind.Button), func() { ui.OpenCall(s.desk, t.About) })}
 	case len(buttons) == 0 || kind.Topic == today.TopicCalls:
 		return []fyne.CanvasObject{s.buttonTo(kind.Button, taskRoute(t))}
 	case t.Kind == today.TaskGuestReminder || t.Kind == today.TaskMemberReminder || t.Kind == today.TaskGeneralReminder:
 		view := ui.CompactButton(xwidget.Quiet, kind.Button, func() { s.desk.Go(taskRoute(t)) })
-		return []fyne.CanvasObject{xwidget.Row(look.Space8, buttons[0], more(view, buttons[1:]))}
+		return oneButton(slices.Insert(buttons, 1, fyne.CanvasObject(view)))
 	case t.Kind == today.TaskHostEmail || t.Kind == today.TaskVolunteerEmail:
 		return []fyne.CanvasObject{s.buttonTo(kind.Button, taskRoute(t)), buttons[0]}
 	case kind.Topic == today.TopicContact:
 		if source, ok := s.data.(ui.ContactSource); ok {
 			return append(buttons, ui.CompactButton(xwidget.Quiet, kind.Button, func() { ui.EditContact(s.desk, source, s.desk.Me().Person, "") }))
 		}
+	case t.Kind == today.TaskUnhappyHost, t.Kind == today.TaskUnhappyGuest: // to read before deciding
+		return append([]fyne.CanvasObject{s.buttonTo(kind.Button, taskRoute(t))}, buttons...)
 	case kind.Topic == today.TopicPayments,
 		kind.Topic == today.TopicAccess && s.desk.Me().Roles.Has(marketplace.RoleRegistrar|marketplace.RoleCoordinator),
-		kind.Topic == today.TopicIncident, kind.Topic == today.TopicStops,
-		t.Kind == today.TaskUnhappyHost, t.Kind == today.TaskUnhappyGuest: // to read before deciding
+		kind.Topic == today.TopicIncident, kind.Topic == today.TopicStops:
 		return append(buttons, ui.CompactButton(xwidget.Quiet, kind.Button, func() { s.desk.Go(taskRoute(t)) }))
 	}
 	return buttons
 }
 
 // callButtons replaces a task's ways, because the call's form has them all.
-func (s *screen) callButtons(call marketplace.TickStep) fyne.CanvasObject {
+func (s *screen) callButtons(call marketplace.TickStep) []fyne.CanvasObject {
 	view := ui.CompactButton(xwidget.Quiet, "View arrival", func() { s.desk.Go(ui.ToID(ui.PageArrival, call.Arrival)) })
 	src, ok := s.data.(callform.Source)
 	if !ok {
-		return view
+		return []fyne.CanvasObject{view}
 	}
 	open := func() { callform.Open(s.desk, src, call.Arrival, call.Step) }
-	return xwidget.VBox(2, ui.CompactButton(xwidget.Secondary, catchup.Label(call.Step), open), view)
+	return []fyne.CanvasObject{ui.CompactButton(xwidget.Secondary, catchup.Label(call.Step), open), view}
 }
 
-func more(first *xwidget.Button, buttons []fyne.CanvasObject) fyne.CanvasObject {
-	items := []*xwidget.Button{first}
-	for _, b := range buttons {
-		items = append(items, b.(*xwidget.Button))
+// oneButton keeps the first button in view, and lists the others under More.
+func oneButton(buttons []fyne.CanvasObject) []fyne.CanvasObject {
+	var others []*xwidget.Button
+	for _, o := range buttons[1:] {
+		if b := o.(*xwidget.Button); b.Menu() != nil {
+			others = append(others, b.Menu()...)
+		} else {
+			others = append(others, b)
+		}
 	}
-	menu := xwidget.NewMoreButton(items...)
-	menu.Compact = true
-	return menu
+	more := xwidget.NewMoreButton(others...)
+	more.Compact = true
+	return []fyne.CanvasObject{buttons[0], more}
+}
+
+// taskList rules tasks closely, so that a day's work fits on one screen.
+func taskList(rows []fyne.CanvasObject) fyne.CanvasObject {
+	return xwidget.VBox(look.Space4, xwidget.Ruled(rows...).Objects...)
 }
 
 var plannedKinds = map[marketplace.TaskKind]asplanned.Kind{
@@ -188,11 +205,7 @@ func isIncident(t marketplace.Task) bool { return today.KindOf(t.Kind).Topic == 
 // incidentBanner shows an urgent incident above every other task.
 func (s *screen) incidentBanner(t marketplace.Task) fyne.CanvasObject {
 	t = s.withNearDates(t)
-	arrange := xwidget.VBox
-	if s.wide {
-		arrange = xwidget.Row
-	}
-	return xwidget.NewBanner(xwidget.BannerError, t.Title, strings.TrimSpace(t.Detail+" "+t.Also), arrange(2, s.taskButtons(t)...))
+	return xwidget.NewBanner(xwidget.BannerError, t.Title, strings.TrimSpace(t.Detail+" "+t.Also), xwidget.Row(2, oneButton(s.taskButtons(t))...))
 }
 
 func taskRow(t marketplace.Task, buttons ...fyne.CanvasObject) fyne.CanvasObject {

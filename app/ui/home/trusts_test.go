@@ -28,7 +28,7 @@ func (d *scheme) Home(context.Context, today.Query) (roster.Home, error) { retur
 
 // openScheme gives each trust more people without a bed than the one before.
 func openScheme(t *testing.T, trusts int, summary today.Summary) *uitest.Desk {
-	desk, d := uitest.New(t), &scheme{}
+	desk, d := uitest.New(t), &scheme{agenda: agenda{data: data{Store: empty.Store}}}
 	desk.Person.Roles, d.home.Summary = m.RoleCoordinator, summary
 	for i := range trusts {
 		trust := roster.Trust{Org: fmt.Sprint("T", i), Name: fmt.Sprintf("Vale %c NHS Trust", 'A'+i), NoPayer: true}
@@ -81,7 +81,7 @@ func TestTheTableNeverHidesWhatIsUrgent(t *testing.T) {
 }
 
 func TestTheLeadOfTheOnlyTrustGetsALeadsPage(t *testing.T) {
-	desk, d := uitest.New(t), &scheme{}
+	desk, d := uitest.New(t), &scheme{agenda: agenda{data: data{Store: empty.Store}}}
 	desk.Person.Roles, d.home.ByTrust = m.RoleLead|m.RoleCoordinator, []roster.Trust{{Org: "T0", Name: "Vale NHS Trust"}}
 	d.home.Lines = []today.Line{
 		{Kind: "back_up_work", Only: &m.Task{Kind: "back_up_work", Title: "Back up your work"}, Later: true},

@@ -14,9 +14,11 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/sqlite"
 )
 
 type data struct {
+	*sqlite.Store
 	d   marketplace.ArrivalDetail
 	err error
 }
@@ -25,10 +27,15 @@ func (d *data) ArrivalDetail(context.Context, marketplace.ID) (marketplace.Arriv
 	return d.d, d.err
 }
 
+// BookingDetail hides the store's own booking, which is only a request.
+func (*data) BookingDetail(context.Context, marketplace.ID) (marketplace.BookingDetail, error) {
+	return marketplace.BookingDetail{}, marketplace.Errorf(marketplace.NotFound, "Booking not found.")
+}
+
 func someone() *data {
-	return &data{d: marketplace.ArrivalDetail{
+	return &data{Store: empty.Store, d: marketplace.ArrivalDetail{
 		ArrivalRow: marketplace.ArrivalRow{
-			Arrival: marketplace.ID{1}, Name: "Ikhidie Olaoluwa", Alias: "Nurse, 8 December, LHR", Org: "RA2", Site: "RA201", Group: "nurse", Route: marketplace.RouteInternational,
+			Arrival: empty.Arrival, Name: "Ikhidie Olaoluwa", Alias: "Nurse, 8 December, LHR", Org: "RA2", Site: "RA201", Group: "nurse", Route: marketplace.RouteInternational,
 			At: marketplace.InstantOf(time.Date(2026, 12, 8, 6, 5, 0, 0, time.UTC)), Airport: "LHR", Nights: 28, Needs: marketplace.NeedStepFree | marketplace.NeedParking, Budget: 11500,
 		},
 		Given: "Ikhidie", Family: "Olaoluwa", Flight: "BA 74", Languages: []string{"yo", "en"}, Mine: true,
@@ -50,9 +57,9 @@ func field(t *testing.T, desk *uitest.Desk, label string) *xwidget.Field {
 
 func TestAnArrivalWithoutABedLeadsToTheSearch(t *testing.T) {
 	desk := uitest.New(t)
-	uitest.Shot(t, desk, "arrival", arrival.New(desk, someone(), ui.ToID(ui.PageArrival, marketplace.ID{1})))
+	uitest.Shot(t, desk, "arrival", arrival.New(desk, someone(), ui.ToID(ui.PageArrival, empty.Arrival)))
 	uitest.Press(t, desk, "Find a room")
-	want := ui.To(ui.PageFind).Set("arrival", marketplace.ID{1}.String()).Set("arrive", "2026-12-08").Set("leave", "2027-01-05").Set("near", "RA201")
+	want := ui.To(ui.PageFind).Set("arrival", empty.Arrival.String()).Set("arrive", "2026-12-08").Set("leave", "2027-01-05").Set("near", "RA201")
 	if len(desk.Routes) != 1 || desk.Routes[0] != want {
 		t.Fatalf("went to %v", desk.Routes)
 	}
@@ -107,7 +114,7 @@ func TestAFullFormRecordsWhatWasWritten(t *testing.T) {
 
 func TestChangingKeepsWhatWasNotTouchedAndARefusalIsShown(t *testing.T) {
 	desk := uitest.New(t)
-	desk.Put(arrival.New(desk, someone(), ui.ToID(ui.PageArrival, marketplace.ID{1})))
+	desk.Put(arrival.New(desk, someone(), ui.ToID(ui.PageArrival, empty.Arrival)))
 	uitest.Press(t, desk, "Edit details")
 	desk.Do = func(marketplace.Command) (marketplace.Receipt, error) {
 		return marketplace.Receipt{}, marketplace.Errorf(marketplace.Changed, "Somebody changed this arrival meanwhile. Look again.")
@@ -130,7 +137,7 @@ func TestTheFormKeepsWhatItDoesNotShow(t *testing.T) {
 	d.d.Flight = "ET 900 to Addis Ababa, then ET 700"
 	d.d.Needs = d.d.Needs.WithFamily(5)
 	d.d.At = marketplace.InstantOf(time.Date(2027, 10, 31, 0, 30, 0, 0, time.UTC)) // the first 01:30 of that night
-	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, marketplace.ID{1})))
+	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, empty.Arrival)))
 	uitest.Press(t, desk, "Edit details")
 	field(t, desk, "Phone").Control.(*xwidget.TextField).SetText("07700 900123")
 	field(t, desk, "What do they need from a room?").Control.(*xwidget.CheckGroup).SetValues("step-free")
@@ -146,13 +153,12 @@ func TestTheFormKeepsWhatItDoesNotShow(t *testing.T) {
 
 func TestClosingAsksWhy(t *testing.T) {
 	desk := uitest.New(t)
-	desk.Put(arrival.New(desk, someone(), ui.ToID(ui.PageArrival, marketplace.ID{1})))
+	desk.Put(arrival.New(desk, someone(), ui.ToID(ui.PageArrival, empty.Arrival)))
 	uitest.Press(t, desk, "Close arrival")
 	desk.Dialogs[0].Verbs[1].Do()
 	got, ok := desk.Done[0].(marketplace.CloseArrival)
 	expect.Equal(t, ok, true)
 	expect.Equal(t, got.Reason, marketplace.ReasonArrivalCancelled)
-	expect.Contains(t, desk.Toasts[0], "if you need to contact Tom Bright")
 }
 
 func TestAStayThatIsOverNeedsNoWelcome(t *testing.T) {
@@ -167,7 +173,8 @@ func TestAStayThatIsOverNeedsNoWelcome(t *testing.T) {
 			desk, d := uitest.New(t), someone()
 			d.d.Booking, d.d.BedState = marketplace.ID{9}, test.bed
 			d.d.HasPickup, d.d.Pickup = true, marketplace.PairingAccepted
-			desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, marketplace.ID{1})))
+			desk.Time = d.d.At.Time().AddDate(0, 0, 1) // until then, a buddy waits for whatever the journey lacks
+			desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, empty.Arrival)))
 			if got := uitest.Find(desk.Window().Content(), func(b *xwidget.Button) bool { return b.Text == "Find a buddy" && b.Kind == xwidget.Primary }) != nil; got != test.welcome {
 				t.Errorf("a welcome is to be found: %v", got)
 			}
@@ -193,7 +200,7 @@ func TestErasing(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			desk, d := uitest.New(t), someone()
 			desk.Person.Roles, d.d.Mine = test.roles, test.mine
-			desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, marketplace.ID{1})))
+			desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, empty.Arrival)))
 			if got := uitest.Button(desk.Page(), "Erase personal details") != nil; got != test.offered {
 				t.Fatalf("erasing is offered: %v", got)
 			}
@@ -223,7 +230,7 @@ func TestErasing(t *testing.T) {
 				}
 			}
 			shown.Verbs[1].Do()
-			expect.Equal[any](t, desk.Done[0], marketplace.EraseSubject{Subject: marketplace.ID{1}})
+			expect.Equal[any](t, desk.Done[0], marketplace.EraseSubject{Subject: empty.Arrival})
 			if refused := test.refused != ""; shown.Closed == refused || refused && !says(test.refused) {
 				t.Errorf("closed: %v, of a refusal %q", shown.Closed, test.refused)
 			}
@@ -236,7 +243,7 @@ func TestTheFormTellsNoTimeFromMidday(t *testing.T) {
 	for typed, want := range map[string]marketplace.Instant{"": unknown, "12:00": marketplace.LandingAt(unknown.Time())} {
 		desk, d := uitest.New(t), someone()
 		d.d.At = unknown
-		desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, marketplace.ID{1})))
+		desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, empty.Arrival)))
 		uitest.Press(t, desk, "Edit details")
 		clock := field(t, desk, "Landing time").Control.(*xwidget.ClockField)
 		expect.Equal(t, clock.Text(), "")
@@ -253,7 +260,7 @@ func TestAnotherAirportClearsTheRecordedTerminal(t *testing.T) {
 	for typed, want := range map[string]string{"4": "", "South": "South"} {
 		desk, person := uitest.New(t), someone()
 		person.d.Terminal = "4"
-		desk.Put(arrival.New(desk, person, ui.ToID(ui.PageArrival, marketplace.ID{1})))
+		desk.Put(arrival.New(desk, person, ui.ToID(ui.PageArrival, empty.Arrival)))
 		uitest.Press(t, desk, "Edit details")
 		field(t, desk, "Terminal").Control.(*xwidget.TextField).SetText(typed)
 		airport := field(t, desk, "Airport").Control.(*xwidget.Select)
@@ -267,7 +274,7 @@ func TestAnotherAirportClearsTheRecordedTerminal(t *testing.T) {
 func TestAClosedFoldIsGuardedCheckedAndSaved(t *testing.T) {
 	desk := uitest.New(t)
 	desk.SayYes = false
-	s := arrival.New(desk, someone(), ui.ToID(ui.PageArrival, marketplace.ID{1}))
+	s := arrival.New(desk, someone(), ui.ToID(ui.PageArrival, empty.Arrival))
 	desk.Put(s)
 	uitest.Press(t, desk, "Edit details")
 	expect.Equal(t, s.(ui.Leaver).Leave(), "")

@@ -31,21 +31,21 @@ func (*data) Organisations(context.Context) ([]marketplace.OrgRow, error) { retu
 
 func TestALateStepIsNotFolded(t *testing.T) {
 	desk := uitest.New(t)
-	desk.Put(arrival.New(desk, someone(), ui.ToID(ui.PageArrival, marketplace.ID{1})))
+	desk.Put(arrival.New(desk, someone(), ui.ToID(ui.PageArrival, empty.Arrival)))
 	uitest.Wants(t, desk.Page(), "Open a bank account", "2 days late")
 	uitest.Press(t, desk, "Mark as done")
-	expect.Equal(t, desk.Done, []marketplace.Command{marketplace.TickStep{Arrival: marketplace.ID{1}, Step: "bank", State: marketplace.StepDone}})
+	expect.Equal(t, desk.Done, []marketplace.Command{marketplace.TickStep{Arrival: empty.Arrival, Step: "bank", State: marketplace.StepDone}})
 }
 
 func TestTheQuestionnaireSurvivesAReloadAndSavesWhatChanged(t *testing.T) {
 	desk := uitest.New(t)
-	s := arrival.New(desk, someone(), ui.ToID(ui.PageArrival, marketplace.ID{1}).Set("do", "answers"))
+	s := arrival.New(desk, someone(), ui.ToID(ui.PageArrival, empty.Arrival).Set("do", "answers"))
 	desk.Put(s)
 	uitest.Find(desk.Page(), func(f *xwidget.Field) bool { return f.Label == "Is anything worrying you?" }).Control.(*xwidget.TextField).SetText("The cold")
 	s.(ui.Reloader).Reload(marketplace.Change{})
 	uitest.Press(t, desk, "Save answers")
 	expect.Equal(t, desk.Done[0].(marketplace.Batch).Commands, []marketplace.Command{
-		marketplace.RecordAnswers{Arrival: marketplace.ID{1}, Texts: map[marketplace.Field]string{marketplace.FieldWorries: "The cold"}},
+		marketplace.RecordAnswers{Arrival: empty.Arrival, Texts: map[marketplace.Field]string{marketplace.FieldWorries: "The cold"}},
 	})
 }
 
@@ -72,7 +72,7 @@ func TestANewSupporterDoesNotInheritThePhoneNumber(t *testing.T) {
 	} {
 		desk := uitest.New(t)
 		d := supported{someone(), marketplace.TeamMember{Named: true, Person: c.member, Name: "Beth Carver", Contact: "07700 900802"}}
-		desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, marketplace.ID{1}).Set("do", marketplace.TeamPastoral.String())))
+		desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, empty.Arrival).Set("do", marketplace.TeamPastoral.String())))
 		fields := uitest.All[*xwidget.TextField](desk.Dialogs[0].Content)
 		outsider, contact := fields[len(fields)-2], fields[len(fields)-1]
 		outsider.SetText(c.typed)

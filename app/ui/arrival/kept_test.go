@@ -14,7 +14,7 @@ import (
 
 func TestAKeptFormShowsWhatChangedMeanwhile(t *testing.T) {
 	desk, d := uitest.New(t), someone()
-	s := arrival.New(desk, d, ui.ToID(ui.PageArrival, marketplace.ID{1}))
+	s := arrival.New(desk, d, ui.ToID(ui.PageArrival, empty.Arrival))
 	desk.Put(s)
 	uitest.Press(t, desk, "Edit details")
 	clock := field(t, desk, "Landing time").Control.(*xwidget.ClockField)
@@ -43,7 +43,7 @@ func TestAKeptFormShowsWhatChangedMeanwhile(t *testing.T) {
 
 func TestKeptQuestionsShowWhatChangedMeanwhile(t *testing.T) {
 	desk, d := uitest.New(t), someone()
-	s := arrival.New(desk, d, ui.ToID(ui.PageArrival, marketplace.ID{1}).Set("do", "answers"))
+	s := arrival.New(desk, d, ui.ToID(ui.PageArrival, empty.Arrival).Set("do", "answers"))
 	desk.Put(s)
 	field(t, desk, "Is anything worrying you?").Control.(*xwidget.TextField).SetText("The cold")
 	d.d.Phone, d.d.Languages = "07700 900456", []string{"yo"}
@@ -51,6 +51,6 @@ func TestKeptQuestionsShowWhatChangedMeanwhile(t *testing.T) {
 	uitest.Wants(t, desk.Page(), "07700 900456")
 	uitest.Press(t, desk, "Save answers")
 	expect.Equal(t, desk.Done[0].(marketplace.Batch).Commands, []marketplace.Command{
-		marketplace.RecordAnswers{Arrival: marketplace.ID{1}, Texts: map[marketplace.Field]string{marketplace.FieldWorries: "The cold"}},
+		marketplace.RecordAnswers{Arrival: empty.Arrival, Texts: map[marketplace.Field]string{marketplace.FieldWorries: "The cold"}},
 	})
 }

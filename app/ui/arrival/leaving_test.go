@@ -14,7 +14,7 @@ import (
 
 func TestLeavingTheTrustAsksWhenAndWhy(t *testing.T) {
 	desk := uitest.New(t)
-	desk.Put(arrival.New(desk, someone(), ui.ToID(ui.PageArrival, m.ID{1})))
+	desk.Put(arrival.New(desk, someone(), ui.ToID(ui.PageArrival, empty.Arrival)))
 	uitest.Press(t, desk, "Close arrival")
 	uitest.All[*xwidget.RadioGroup](desk.Dialogs[0].Content)[0].SetValue("left")
 	desk.Dialogs[0].Verbs[1].Do()
@@ -23,15 +23,15 @@ func TestLeavingTheTrustAsksWhenAndWhy(t *testing.T) {
 	uitest.All[*xwidget.Field](desk.Dialogs[1].Content)[1].Control.(*xwidget.TextField).SetText("A promotion")
 	desk.Dialogs[1].Verbs[1].Do()
 	expect.Equal(t, desk.Done, []m.Command{m.RecordLeaving{
-		Arrival: m.ID{1}, On: m.NewDate(2026, 12, 15), Why: "A promotion", Open: &m.Agreed{Pairings: []m.ID{{5}}},
+		Arrival: empty.Arrival, On: m.NewDate(2026, 12, 15), Why: "A promotion", Open: &m.Agreed{Pairings: []m.ID{{5}}},
 	}})
 }
 
 func TestSomeoneWhoMovedInIsTakenToHaveLeftTheTrust(t *testing.T) {
 	for want, arrived := range map[string]m.Date{"arrival_cancelled": 0, "left": m.NewDate(2026, 12, 8)} {
 		desk, d := uitest.New(t), someone()
-		d.d.Bookings = []m.BookingRow{{Booking: m.ID{7}, ArrivedOn: arrived}}
-		desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, m.ID{1})))
+		d.d.Bookings = []m.BookingRow{{Booking: empty.Booking, ArrivedOn: arrived}}
+		desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, empty.Arrival)))
 		uitest.Press(t, desk, "Close arrival")
 		expect.Equal(t, uitest.All[*xwidget.RadioGroup](desk.Dialogs[0].Content)[0].Value(), want)
 	}
@@ -48,7 +48,7 @@ func (d housed) Journey(ctx context.Context, id m.ID) (m.Journey, error) {
 func TestSomeoneWhoLivesHereHasNoLandingOrStay(t *testing.T) {
 	desk, d := uitest.New(t), someone()
 	d.d.Airport, d.d.Flight, d.d.Route, d.d.Pairings = "", "", m.RouteRefugee, nil
-	desk.Put(arrival.New(desk, housed{d}, ui.ToID(ui.PageArrival, m.ID{1})))
+	desk.Put(arrival.New(desk, housed{d}, ui.ToID(ui.PageArrival, empty.Arrival)))
 	uitest.Wants(t, uitest.Unfold(desk.Page()), "Next home", "Not needed")
 	uitest.Lacks(t, desk.Page(), "Landed", "Current stay ends")
 }
@@ -57,15 +57,15 @@ func TestAnOwnHomeIsNotAnArrangedBed(t *testing.T) {
 	desk, d := uitest.New(t), someone()
 	d.d.Booking, d.d.Bookings, d.d.BedGap = m.ID{}, nil, m.Gap{}
 	d.d.BedArranged, d.d.OwnHome = true, true
-	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, m.ID{1})))
+	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, empty.Arrival)))
 	uitest.Wants(t, desk.Page(), "Own home")
 	uitest.Lacks(t, desk.Page(), "Outside Settle")
 }
 
 func TestAnOwnHomeSaysThatABookingsRentContinues(t *testing.T) {
 	desk, d := uitest.New(t), someone()
-	d.d.Bookings = []m.BookingRow{{Booking: m.ID{7}, State: m.StateArrived, Dates: m.Range{To: m.NewDate(2027, 3, 1)}}}
-	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, m.ID{1})))
+	d.d.Bookings = []m.BookingRow{{Booking: empty.Booking, State: m.StateArrived, Dates: m.Range{To: m.NewDate(2027, 3, 1)}}}
+	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, empty.Arrival)))
 	uitest.Press(t, desk, "Has their own home")
 	expect.Contains(t, desk.Asked[0].Body, "until 1 March 2027, and so will its rent")
 }
@@ -80,12 +80,12 @@ func (d registering) Journey(ctx context.Context, id m.ID) (m.Journey, error) {
 
 func TestAStageOfRegistrationIsSavedPrivately(t *testing.T) {
 	desk := uitest.New(t)
-	desk.Put(arrival.New(desk, registering{someone()}, ui.ToID(ui.PageArrival, m.ID{1})))
+	desk.Put(arrival.New(desk, registering{someone()}, ui.ToID(ui.PageArrival, empty.Arrival)))
 	uitest.Wants(t, uitest.Unfold(desk.Page()), "Preparing for the English test")
 	uitest.Press(t, desk, "Edit stage")
 	uitest.All[*xwidget.Select](desk.Dialogs[0].Content)[0].Selected = 2
 	desk.Dialogs[0].Verbs[1].Do()
 	expect.Equal(t, desk.Done[0].(m.Batch).Commands, []m.Command{
-		m.TickStep{Arrival: m.ID{1}, Step: "registration_stage_exams", State: m.StepDone, Private: true},
+		m.TickStep{Arrival: empty.Arrival, Step: "registration_stage_exams", State: m.StepDone, Private: true},
 	})
 }

@@ -13,15 +13,15 @@ import (
 func TestAWaitingMoveIsShownAndCanBeCancelled(t *testing.T) {
 	desk, d := uitest.New(t), someone()
 	d.d.MovingTo = "RTP"
-	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, m.ID{1})))
+	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, empty.Arrival)))
 	uitest.Wants(t, desk.Page(), "This person is moving to Surrey and Sussex")
 	uitest.Press(t, desk, "Cancel the move")
-	expect.Equal(t, desk.Done, []m.Command{m.MoveArrival{Arrival: m.ID{1}, Org: "RA2"}})
+	expect.Equal(t, desk.Done, []m.Command{m.MoveArrival{Arrival: empty.Arrival, Org: "RA2"}})
 }
 
 func TestAFormerTrustIsToldWhereThePersonWent(t *testing.T) {
 	desk, d := uitest.New(t), someone()
 	d.d.Org, d.d.Mine, d.d.MovedAway = "RTP", false, true
-	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, m.ID{1})))
+	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, empty.Arrival)))
 	uitest.Wants(t, desk.Page(), "This person has moved to Surrey and Sussex")
 }

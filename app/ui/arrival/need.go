@@ -29,6 +29,7 @@ type need struct {
 
 	searches bool // one of the tasks has a button that finds a room or a driver
 	hasFold  bool
+	warns    bool // among its lines or tasks
 }
 
 // stepsInRows are the steps that a row stands for, in the order in which they are done.
@@ -52,6 +53,8 @@ func (n *need) isBlank() bool { return len(n.lines)+len(n.buttons)+len(n.tasks)+
 
 func (n *need) isMet() bool { return n.status.State >= marketplace.ProvisionDone }
 
+func (n *need) needsWork() bool { return n.warns || !n.isMet() || len(n.buttons)+len(n.checks) > 0 }
+
 func (n *need) say(style xwidget.TextStyle, words string) {
 	if words != "" {
 		n.lines = append(n.lines, xwidget.NewText(style, words))
@@ -65,7 +68,7 @@ func warning(words string) fyne.CanvasObject {
 }
 
 // warn adds a problem that the row's own buttons deal with.
-func (n *need) warn(words string) { n.lines = append(n.lines, warning(words)) }
+func (n *need) warn(words string) { n.lines, n.warns = append(n.lines, warning(words)), true }
 
 // offer adds something that the user may want to do.
 func (n *need) offer(label string, do func()) {
@@ -80,6 +83,8 @@ func (n *need) urge(label string, do func()) {
 }
 
 func (n *need) tag() *xwidget.Tag { return xwidget.NewTag(standing.NeedTag(n.want, n.status)) }
+
+func (n *need) tagWidth() float32 { return n.tag().MinSize().Width + look.Space4 }
 
 func (n *need) row(tagWidth float32) fyne.CanvasObject {
 	const labelWidth, wordsLeast = 56, 170

@@ -54,7 +54,7 @@ func (s *screen) addTasks(n *need, neverArranged bool) {
 		}
 		n.hasFold = n.hasFold || t.Why != ""
 		n.searches = n.searches || slices.ContainsFunc(ways, isSearch)
-		n.tasks = append(n.tasks, task(t, buttons))
+		n.tasks, n.warns = append(n.tasks, task(t, buttons)), true
 	}
 }
 
@@ -115,29 +115,31 @@ func (s *screen) stayLacks() []marketplace.Lack {
 
 // addArranged adds the bed or pickup that was arranged outside Settle.
 func (s *screen) addArranged(n *need) {
-	d := s.detail
-	for _, a := range d.Arranged {
-		isPickup := a.Gap == marketplace.GapPickup
-		if isPickup != (n.want == marketplace.WantPickup) {
-			continue
+	for _, a := range s.detail.Arranged {
+		if (a.Gap == marketplace.GapPickup) == (n.want == marketplace.WantPickup) {
+			n.tasks = append(n.tasks, s.arranged(a))
 		}
-		words := xwidget.VBox(0, xwidget.NewText(xwidget.Body, d.ArrangedWords(a)))
-		remove := marketplace.Way{Label: "Remove", Do: marketplace.Unarrange{Arrival: d.Arrival, Gap: a.Gap, Said: a.Said}}
-		var buttons []fyne.CanvasObject
-		if isPickup && a.Days.From == d.At.Date() {
-			if who := s.whoMeets(); who != "" {
-				words.Add(xwidget.NewText(xwidget.Body, who))
-			}
-			remove.Do = marketplace.Batch{Commands: []marketplace.Command{remove.Do, marketplace.RemoveTaxi(d.Arrival)}}
-			if d.Mine {
-				buttons = append(buttons, ui.CompactButton(xwidget.Quiet, "Edit pickup", s.askPickup))
-			}
-		}
-		if d.Mine {
-			buttons = append(buttons, ui.CompactButton(xwidget.Quiet, remove.Label, s.removing(a, s.follow(remove))))
-		}
-		n.tasks = append(n.tasks, parts.Line(words, buttons...))
 	}
+}
+
+func (s *screen) arranged(a marketplace.Arrangement) fyne.CanvasObject {
+	d := &s.detail
+	words := xwidget.VBox(0, xwidget.NewText(xwidget.Body, d.ArrangedWords(a)))
+	remove := marketplace.Way{Label: "Remove", Do: marketplace.Unarrange{Arrival: d.Arrival, Gap: a.Gap, Said: a.Said}}
+	var buttons []fyne.CanvasObject
+	if a.Gap == marketplace.GapPickup && a.Days.From == d.At.Date() {
+		if who := s.whoMeets(); who != "" {
+			words.Add(xwidget.NewText(xwidget.Body, who))
+		}
+		remove.Do = marketplace.Batch{Commands: []marketplace.Command{remove.Do, marketplace.RemoveTaxi(d.Arrival)}}
+		if d.Mine {
+			buttons = append(buttons, ui.CompactButton(xwidget.Quiet, "Edit pickup", s.askPickup))
+		}
+	}
+	if d.Mine {
+		buttons = append(buttons, ui.CompactButton(xwidget.Quiet, remove.Label, s.removing(a, s.follow(remove))))
+	}
+	return parts.Line(words, buttons...)
 }
 
 // removing first says who is still expecting to meet the guest, because their details go with the arrangement.

@@ -18,8 +18,8 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/correction"
-	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/travel"
 )
@@ -38,6 +38,8 @@ type record struct {
 	detail   marketplace.ArrivalDetail
 	journey  marketplace.Journey
 	stay     stayRecord
+	lodgings lodgings
+	calls    []notice.Notice
 	travel   travel.Check
 	packGaps pack.Member
 	notes    notecard.Notes
@@ -143,6 +145,12 @@ func (s *screen) load() {
 			r.stay, err = readStay(ctx, s.data, &r.detail)
 		}
 		if err == nil {
+			r.lodgings, err = readLodgings(ctx, s.data, &r, marketplace.DateOf(now))
+		}
+		if err == nil {
+			r.calls, err = readCalls(ctx, s.data, &r.detail)
+		}
+		if err == nil {
 			r.travel, err = readTravel(ctx, s.data, &r.detail, now)
 		}
 		if err == nil {
@@ -189,10 +197,10 @@ func (s *screen) show() {
 	s.header.SetTitle(name(d), s.job(d))
 	s.targets = map[string]*xwidget.Button{}
 	s.header.SetActions(s.actions(d)...)
-	main := []fyne.CanvasObject{s.remarks(), s.otherTasks(), s.summary(), s.stayQuestions(), s.steps()}
+	main := append([]fyne.CanvasObject{s.remarks(), s.otherTasks()}, append(s.summary(), s.stayQuestions(), s.steps())...)
 	aside := []fyne.CanvasObject{xwidget.Static(s.contact()), xwidget.Static(s.team()), s.folded()}
 	banners := slices.Concat(s.stoppedBeds(d), warnings.Banners(s.desk, s.stay.warnings, d.Arrival),
-		s.wishesToMove(d), s.reportedEmails(), s.moveBanners(d), s.closedBanner(d))
+		s.wishesToMove(d), s.reportedEmails(), s.moveBanners(d), s.closedBanner(d), s.callBanners())
 	s.body.Objects = append(banners, parts.Page(main, aside))
 	s.put(s.page)
 	s.focusOn(s.focus)
@@ -288,12 +296,9 @@ func (s *screen) closeArrival() {
 	reason.SetValue(likeliest.String())
 	var dismiss func()
 	effect := xwidget.NewText(xwidget.Body, "Their requests and future bookings will be cancelled, and their volunteer matches will end. "+
-		"Home will show any hosts or volunteers you need to contact. "+
+		"This page will show any hosts or volunteers you need to contact. "+
 		"Do not close the record of someone who has found a home, because their support would end.")
-	done := "The arrival has been closed."
-	if _, told := s.detail.Closing(likeliest); len(told) > 0 {
-		done += " Check Home to see if you need to contact " + plural.And(told) + "."
-	}
+	const done = "The arrival has been closed."
 	dismiss = ui.ActForm{
 		Title: "Close this arrival?", Verb: "Close arrival", Cancel: "Go back", Toast: done, Destructive: true,
 		Content: []fyne.CanvasObject{xwidget.NewField("Reason", "", reason), effect},

@@ -7,7 +7,6 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/internal/parts"
-	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/resident"
@@ -15,13 +14,14 @@ import (
 )
 
 // summary answers what a lead is asked on the phone: when they land, where they sleep and who meets them.
-func (s *screen) summary() fyne.CanvasObject {
+func (s *screen) summary() (cards []fyne.CanvasObject) {
 	var ready fyne.CanvasObject
 	if staysAtHome := s.journey.InUK && s.detail.OwnHome; s.travel.Applies && !staysAtHome {
 		ready = xwidget.NewTag(standing.TravelTag(s.travel))
 	}
 	rows := []fyne.CanvasObject{xwidget.Static(parts.Head(s.landing(), s.flight(), ready))}
-	needs := slices.Concat([]*need{s.bed(), s.pickup(), s.buddy(), s.pack()}, s.otherHelp())
+	bed := s.bed()
+	needs := slices.Concat([]*need{bed, s.pickup(), s.buddy(), s.pack()}, s.otherHelp())
 	if s.journey.InUK {
 		needs = slices.DeleteFunc(needs, func(n *need) bool { return n.want == marketplace.WantPickup && n.isBlank() })
 	}
@@ -29,14 +29,17 @@ func (s *screen) summary() fyne.CanvasObject {
 		needs = slices.DeleteFunc(needs, (*need).isBlank)
 	}
 	s.markMainAction(needs)
+	if len(s.lodgings.shown) > 0 {
+		cards, needs = s.stayCards(bed), slices.DeleteFunc(needs, func(n *need) bool { return n == bed })
+	}
 	var tagWidth float32
 	for _, n := range needs {
-		tagWidth = max(tagWidth, n.tag().MinSize().Width+look.Space4)
+		tagWidth = max(tagWidth, n.tagWidth())
 	}
 	for _, n := range needs {
 		rows = append(rows, xwidget.NewRule(), n.row(tagWidth))
 	}
-	return parts.Card(rows...)
+	return append(cards, parts.Card(rows...))
 }
 
 // markMainAction makes the first thing to do green. A buddy can wait until they are ready to travel.

@@ -18,18 +18,18 @@ func TestAWishToMoveAndTheDriversNumberAreShown(t *testing.T) {
 	desk, d := uitest.New(t), someone()
 	d.d.Pairings = []marketplace.PairingRow{
 		{Kind: marketplace.OfferPickup, State: marketplace.PairingAccepted, PairingDetails: marketplace.PairingDetails{VolunteerPhone: "07700 900123"}},
-		{Pairing: marketplace.ID{7}, Volunteer: "Joan", PairingDetails: marketplace.PairingDetails{WantsToMove: marketplace.NewDate(2026, 11, 20)}},
+		{Pairing: empty.Booking, Volunteer: "Joan", PairingDetails: marketplace.PairingDetails{WantsToMove: marketplace.NewDate(2026, 11, 20)}},
 	}
-	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, marketplace.ID{1})))
+	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, empty.Arrival)))
 	uitest.Wants(t, desk.Page(), "07700 900123", "wants to move", "They mentioned this to Joan on 20 November 2026")
 	uitest.Press(t, desk, "Mark as followed up")
-	expect.Equal(t, desk.Done, []marketplace.Command{marketplace.NoteWishToMove{Pairing: marketplace.ID{7}, Settled: true}})
+	expect.Equal(t, desk.Done, []marketplace.Command{marketplace.NoteWishToMove{Pairing: empty.Booking, Settled: true}})
 }
 
 func TestTheQuestionnaireRecordsALanguageAndTheWishForIt(t *testing.T) {
 	desk, d := uitest.New(t), someone()
 	d.d.Languages = []string{"en"}
-	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, marketplace.ID{1}).Set("do", "answers")))
+	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, empty.Arrival).Set("do", "answers")))
 	uitest.Find(desk.Page(), func(c *xwidget.CheckBox) bool { return c.Label == "Speaks the same language" }).Tapped(&fyne.PointEvent{})
 	uitest.All[*xwidget.Lookup](desk.Page())[0].OnChosen(xwidget.Option{Value: "ml"})
 	uitest.Press(t, desk, "Save answers")
@@ -41,7 +41,7 @@ func TestTheQuestionnaireRecordsALanguageAndTheWishForIt(t *testing.T) {
 func TestChangingADriverCancelsThePickupAndFindsAnother(t *testing.T) {
 	desk := uitest.New(t)
 	desk.SayYes = true
-	desk.Put(arrival.New(desk, someone(), ui.ToID(ui.PageArrival, marketplace.ID{1})))
+	desk.Put(arrival.New(desk, someone(), ui.ToID(ui.PageArrival, empty.Arrival)))
 	uitest.Press(t, desk, "Change driver")
 	expect.Equal[any](t, desk.Done[0], marketplace.TakeBackPairing{Pairing: marketplace.ID{5}, Reason: marketplace.ReasonPlansChanged})
 	expect.Equal(t, desk.Routes[0].Get("kind"), "pickup")
@@ -52,7 +52,7 @@ func TestAStoppedVolunteerIsRedBesideAFormerOne(t *testing.T) {
 		desk, d := uitest.New(t), someone()
 		d.d.Pairings = []marketplace.PairingRow{{Kind: kind, State: marketplace.PairingEnded}, {Kind: kind, State: marketplace.PairingAccepted}}
 		d.d.Pairings[1].Clearance.Stopped = true
-		desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, marketplace.ID{1})))
+		desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, empty.Arrival)))
 		tag := uitest.Find(desk.Page(), func(tag *xwidget.Tag) bool { return tag.Text == "Not available" })
 		expect.Equal(t, tag != nil && tag.Tone == look.Danger, true, kind.Label())
 	}
@@ -62,14 +62,14 @@ func TestATaxiThatIsNotArrangedIsNamed(t *testing.T) {
 	desk, d := uitest.New(t), someone()
 	d.d.Pairings, d.d.Personal.Taxi = nil, "Ace Cars"
 	d.d.PickupGap = marketplace.Gap{Kind: marketplace.GapPickup}
-	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, marketplace.ID{1})))
+	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, empty.Arrival)))
 	uitest.Wants(t, desk.Page(), "The taxi with Ace Cars is not marked as arranged")
 }
 
 func TestADriverCanBeChangedBeforeAnswering(t *testing.T) {
 	desk, d := uitest.New(t), someone()
 	d.d.Pairings[0].State = marketplace.PairingAsked
-	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, marketplace.ID{1})))
+	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, empty.Arrival)))
 	uitest.Press(t, desk, "Change driver")
 	expect.Equal(t, desk.Asked[0].Verb, "Withdraw request and find a driver")
 }

@@ -97,12 +97,14 @@ func newFilters(s *screen) *filters {
 	}
 	if !s.desk.Me().OneTrust || s.f.HostOrg != "" || s.f.GuestOrg != "" {
 		fields = append(fields,
-			xwidget.Sized(320, xwidget.Named(f.provider()+"’s organisation", f.host)),
 			xwidget.Sized(320, xwidget.Named("Guest’s organisation", f.guest)),
+			xwidget.Sized(320, xwidget.Named(f.provider()+"’s organisation", f.host)),
 			f.follow)
 	}
 	bar := xwidget.NewFilterBar(fields...)
-	bar.Always = 3
+	if bar.Always = 3; s.desk.Me().Roles.Has(marketplace.RoleLead) {
+		bar.Always++ // whose guests
+	}
 	f.root = bar
 	return f
 }

@@ -64,7 +64,11 @@ type figures struct {
 }
 
 // New makes the page for a route. Its route parameters are from, to, by, host, guest, follow and show.
+// Without any, a lead starts with their own trust's guests.
 func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
+	if me := desk.Me(); r.With == "" && me.Roles.Has(marketplace.RoleLead) && !me.Roles.Has(marketplace.RoleCoordinator) && !me.OneTrust {
+		r = r.Set("guest", me.Org)
+	}
 	s := &screen{desk: desk, data: data, route: r}
 	s.f, s.by = filterOf(r)
 	if r.Get("by") == "" {

@@ -1,6 +1,7 @@
 package payments
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -24,7 +25,7 @@ type row struct {
 var columns = []xwidget.Column[row]{
 	{Title: "Host", Flex: 2, Cell: func(r row) xwidget.Cell { return r.host }},
 	{Title: "Guest and room", Flex: 3, Cell: func(r row) xwidget.Cell { return r.stay }},
-	{Title: "Details", Flex: 3, HideBelow: 560, Cell: func(r row) xwidget.Cell { return r.details }},
+	{Title: "Details", Flex: 4, HideBelow: 560, Cell: func(r row) xwidget.Cell { return r.details }},
 	{Title: "Already paid", Width: 116, Right: true, HideBelow: 700, Text: func(r row) string { return unlessZero(r.Paid) }},
 	{Title: "To pay", Width: 96, Right: true, Bold: true, Text: func(r row) string { return r.ToPay.String() }},
 }
@@ -65,7 +66,7 @@ func rowsOf(m *payment.Month) (rows []row) {
 		if toPay[s.Payee] != s.ToPay {
 			host.Secondary = toPay[s.Payee].String() + " in total"
 		}
-		details := describe(s, lines[s.Booking])
+		details := describe(s, lines[s.Booking], period(m, s.Booking))
 		if s.Month != m.Days.From {
 			details = xwidget.Cell{Text: s.Owed.String() + " for " + s.Month.Time().Format("January 2006"), Secondary: s.Calculation}
 		}
@@ -84,19 +85,44 @@ func rowsOf(m *payment.Month) (rows []row) {
 	return rows
 }
 
-func describe(s rentpaid.Stay, l payment.Line) xwidget.Cell {
+func describe(s rentpaid.Stay, l payment.Line, period string) xwidget.Cell {
 	stayed, ahead := fmt.Sprintf("%s for %s", s.Owed, plural.Of(s.Nights, "night")), l.Booked.String()+" for future nights"
 	switch {
 	case l.Disputed:
-		return xwidget.Cell{Text: stayed, Warning: "Records of this stay disagree"}
+		return xwidget.Cell{Text: cmp.Or(period, stayed), Warning: "Records of this stay disagree"}
 	case l.ArrivalUnchecked:
 		return xwidget.Cell{Text: l.Booked.String() + " not owed yet", Warning: "Guest’s arrival not recorded"}
 	case s.Nights == 0 && l.Booked > 0:
 		return xwidget.Cell{Text: ahead}
+	case period == "":
+		return xwidget.Cell{Text: stayed}
 	case l.Booked > 0:
-		return xwidget.Cell{Text: stayed, Secondary: ahead}
+		stayed += ", and " + ahead
 	}
-	return xwidget.Cell{Text: stayed}
+	return xwidget.Cell{Text: period, Secondary: stayed}
+}
+
+// period gives the nights of a stay that the month's list pays for, and their rent: "1 to 28 December, £126 a week".
+func period(m *payment.Month, booking marketplace.ID) string {
+	first, last := marketplace.MaxDate, marketplace.MinDate
+	var rents []string
+	for _, r := range m.List.Rows {
+		if r.Booking != booking || r.Nights <= 0 || r.From < m.Days.From || r.From >= m.Days.To {
+			continue
+		}
+		first, last = min(first, r.From), max(last, r.From+marketplace.Date(r.Nights)-1)
+		if rent := payment.Pounds(r.Week); !slices.Contains(rents, rent) {
+			rents = append(rents, rent)
+		}
+	}
+	if rents == nil {
+		return ""
+	}
+	nights := last.Time().Format("2 January")
+	if first < last {
+		nights = first.Time().Format("2 to ") + nights
+	}
+	return nights + ", " + plural.And(rents) + " a week"
 }
 
 func totals(m *payment.Month) string {

@@ -1,6 +1,7 @@
 package people
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -107,7 +108,8 @@ func (s *hostScreen) rent() fyne.CanvasObject {
 
 func (s *hostScreen) rentRows(paid bool) fyne.CanvasObject {
 	rows := xwidget.VBox(look.Space8, xwidget.NewRule())
-	for _, a := range s.shown.Rent {
+	newestFirst := func(a, b rentpaid.Amount) int { return cmp.Compare(b.Month, a.Month) }
+	for _, a := range slices.SortedStableFunc(slices.Values(s.shown.Rent), newestFirst) {
 		if paid != (a.State == rentpaid.Paid) {
 			continue
 		}

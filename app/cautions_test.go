@@ -182,7 +182,7 @@ var (
 		},
 		"booking page": func(p *placing) string {
 			p.open(ui.ToID(ui.PageBooking, p.booking), fyne.NewSize(1280, 800))
-			p.press("Change or extend")
+			p.press("Change")
 			p.until("the window is idle", func() bool { return !p.work.Busy() })
 			form := p.window.Canvas().Overlays().Top()
 			dates := uitest.All[*xwidget.DateRangeField](form)[0]

@@ -7,6 +7,7 @@ import (
 	"reflect"
 	"runtime/debug"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -24,7 +25,8 @@ import (
 var laptopSizes = []fyne.Size{{Width: 1366, Height: 768}, {Width: 683, Height: 320}}
 
 // TestEveryPageAndDialogByKeyboard tabs round each at both sizes. Every stop must be in view and named by its question,
-// and the focus must survive each action. With -short, dialogs share systems and few actions are tried.
+// and the focus must survive each action. A dialog must show what it agrees to.
+// With -short, dialogs share systems and few actions are tried.
 func TestEveryPageAndDialogByKeyboard(t *testing.T) {
 	dialogs, users := dialogsInSource(t), 0
 	startCompression(t)
@@ -173,8 +175,13 @@ func (u *randomUser) tabRound(page string) {
 	if least := u.canvas.Content().MinSize(); least.Max(size) != size {
 		u.barrier("%s: the window needs %v", place, least)
 	}
+	if size == laptopSizes[0] {
+		u.wantTermsInView(place)
+	}
 	u.canvas.Unfocus()
-	for seen := map[fyne.Focusable]bool{}; ; {
+	seen := map[fyne.Focusable]bool{}
+	defer u.wantEveryTickAmong(seen, place)
+	for {
 		u.key(fyne.KeyTab)
 		stop := u.canvas.Focused()
 		_, inMenu := stop.(*xwidget.NavItem)
@@ -193,6 +200,50 @@ func (u *randomUser) tabRound(page string) {
 		}
 		if _, isList := stop.(interface{ GetScrollOffset() float32 }); isList {
 			u.wantLastRowInView(place, stop.(fyne.CanvasObject))
+		}
+	}
+}
+
+// wantTermsInView wants each warning, sum and tick of a dialog that has something to agree to, without scrolling.
+func (u *randomUser) wantTermsInView(place string) {
+	dialog, ok := u.front().(*xwidget.Dialog)
+	if !ok {
+		return
+	}
+	for _, scroll := range uitest.All[*xwidget.Scroll](dialog) {
+		scroll.ScrollToTop()
+	}
+	for _, term := range termsIn(dialog) {
+		if !u.inView(term) {
+			u.barrier("%s: “%.60s” is below the edge", place, uitest.Said(term))
+		}
+	}
+}
+
+// termsIn returns nothing for a dialog that is only for reading.
+func termsIn(dialog *xwidget.Dialog) []fyne.CanvasObject {
+	if uitest.Find(dialog, func(b *xwidget.Button) bool { return b.Kind == xwidget.Primary || b.Kind == xwidget.Destructive }) == nil {
+		return nil
+	}
+	return slices.DeleteFunc(uitest.All[fyne.CanvasObject](dialog), func(o fyne.CanvasObject) bool {
+		switch o := o.(type) {
+		case *xwidget.CheckBox, *xwidget.InsetText:
+			return false
+		case *xwidget.Banner:
+			return o.Kind != xwidget.BannerWarning && o.Kind != xwidget.BannerError
+		case *xwidget.Text:
+			return !strings.Contains(o.Content, "£")
+		}
+		return true
+	})
+}
+
+func (u *randomUser) wantEveryTickAmong(stops map[fyne.Focusable]bool, place string) {
+	if dialog, ok := u.front().(*xwidget.Dialog); ok {
+		for _, tick := range uitest.All[*xwidget.CheckBox](dialog) {
+			if !stops[tick] && !tick.Disabled() {
+				u.barrier("%s: Tab does not reach “%s”", place, tick.Label)
+			}
 		}
 	}
 }

@@ -143,7 +143,7 @@ func TestALeadWhoExtendsPastTheNextHomeIsNotAskedTwice(t *testing.T) {
 	p.do(m.MarkArrived{Booking: p.booking, On: placingNights.From})
 	p.do(m.PlanNextHome{Arrival: p.guest, Home: m.NextHome{State: m.HomeFound, From: placingNights.To}})
 	p.open(ui.ToID(ui.PageBooking, p.booking), fyne.NewSize(1280, 800))
-	p.press("Change or extend")
+	p.press("Change")
 	p.idle()
 	dialog := p.window.Canvas().Overlays().Top()
 	uitest.All[*xwidget.DateRangeField](dialog)[0].SetValue(placingNights.From.Time(), (placingNights.To + 14).Time())

@@ -91,7 +91,7 @@ func (b *Booking) refuseEnd(v View, why Reason) *Error {
 		return b.stateError(InstantOf(v.Now())).Instead(v, b.endings(why)...)
 	}
 	// The arrival may only have been assumed, and a departure would keep its rent.
-	refusal := Errorf(Refused, "The guest is recorded as arriving on %s. If they never came, use “Correct this booking” to "+
+	refusal := Errorf(Refused, "The guest is recorded as arriving on %s. If they never came, use “Change” to "+
 		"undo the arrival, then try again.", b.ArrivedOn.Long())
 	if why.neverCame() {
 		return refusal.Offering(v, CorrectionWay(b.ID))

@@ -41,7 +41,7 @@ func TestAJobSaysWhereToStartAndGoesThere(t *testing.T) {
 	b := newBench(t, marketplace.RoleLead, ui.InlineWork())
 	b.searchFor("extend")
 	b.at(ui.To(ui.PageHome))
-	uitest.Wants(t, b.top(), "“Change or extend”", "Go to Bookings")
+	uitest.Wants(t, b.top(), "“Change”", "Go to Bookings")
 	b.press(fyne.KeyReturn)
 	b.at(ui.To(ui.PageBookings))
 

@@ -43,7 +43,7 @@ func (w watched) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 		}
 		if err == nil && len(drafts) == 0 && c.Stay.Stay.IsZero() && w.row.about.IsZero() {
 			w.row.remark = "This guest is already booked with another room or leaving date. " +
-				"If the list is right, open the booking and select “Change or extend”, or “More” and then “Move to another room”."
+				"If the list is right, open the booking and select “Change”, or “More” and then “Move to another room”."
 		}
 		return drafts, err
 	}
@@ -332,7 +332,7 @@ func staysHidden(v marketplace.View, room marketplace.ID, changed bool) string {
 	if err != nil {
 		return ""
 	}
-	const advice = ", so it is still hidden from searches. If it is available, open it in My rooms and select "
+	const advice = ", so it is still hidden from searches. If it is available, open it in Our rooms and select "
 	switch state := r.StateAt(marketplace.InstantOf(v.Now())); {
 	case state == marketplace.RoomPaused:
 		return "This host’s room has been paused" + advice + "“Publish listing”."

@@ -82,7 +82,7 @@ func (l *stayList) correctBooking(r *stayRow) {
 	b := l.bookingOf(r)
 	if b == nil {
 		if own := r.ownBooking(); own != nil && r.Stay.Week != 0 && r.Stay.Week != own.Week {
-			r.warn("Settle has kept this booking’s rent of %s. To change it, open the booking and select “Change or extend”.", own.Week.Week())
+			r.warn("Settle has kept this booking’s rent of %s. To change it, open the booking and select “Change”.", own.Week.Week())
 		}
 		return
 	}

@@ -42,7 +42,8 @@ func (f Form) Open(desk ui.Desk) {
 		listing.LanguagesField(desk.Reference(), "Languages they speak", &record.Languages))
 	ui.ActForm{
 		Title: cmp.Or(f.Title, "Add a colleague"), Body: f.Body, Verb: "Save", Cancel: "Cancel", Toast: "The colleague’s details have been saved.",
-		Content: []fyne.CanvasObject{xwidget.Columns(2, 240, look.Space16, fields...), wishes}, Done: f.Done,
+		Content: []fyne.CanvasObject{xwidget.Columns(3, 240, look.Space16, fields...), wishes}, Done: f.Done,
+		Box: xwidget.WideBox(look.Space16),
 		Command: func() marketplace.Command {
 			for value, input := range texts {
 				*value = strings.TrimSpace(input.Text())

@@ -17,6 +17,7 @@ import (
 )
 
 type data struct {
+	fakeStore
 	rows  []marketplace.ArrivalRow
 	asked []marketplace.ArrivalFilter
 	err   error
@@ -54,7 +55,7 @@ func grid(desk *uitest.Desk) *xwidget.Grid {
 
 func TestTheGridShowsWhoHasNoBed(t *testing.T) {
 	desk, d := uitest.New(t), cohort()
-	uitest.Shot(t, desk, "arrivals", arrivals.New(desk, d, ui.To(ui.PageArrivals)))
+	uitest.Shot(t, desk, "arrivals", arrivals.New(desk, listing(desk, d), ui.To(ui.PageArrivals)))
 	g := grid(desk)
 	for i, want := range []string{"No bed", "", "No bed", "Requested"} {
 		if cells := g.Cells(i); cells[2].Tag != want {
@@ -73,7 +74,7 @@ func TestTheGridShowsWhoHasNoBed(t *testing.T) {
 
 func TestARowLeadsToItsArrivalAndToItsRoom(t *testing.T) {
 	desk, d := uitest.New(t), cohort()
-	desk.Put(arrivals.New(desk, d, ui.To(ui.PageArrivals)))
+	desk.Put(arrivals.New(desk, listing(desk, d), ui.To(ui.PageArrivals)))
 	g := grid(desk)
 	g.OnActivated(1)
 	g.Tick(0, false)
@@ -88,7 +89,7 @@ func TestARowLeadsToItsArrivalAndToItsRoom(t *testing.T) {
 func TestALeadSeesTheirOwnOrganisationsArrivals(t *testing.T) {
 	desk, d := uitest.New(t), cohort()
 	desk.Person.Roles = marketplace.RoleLead
-	desk.Put(arrivals.New(desk, d, ui.To(ui.PageArrivals)))
+	desk.Put(arrivals.New(desk, listing(desk, d), ui.To(ui.PageArrivals)))
 	if d.asked[0].Org != "RA2" {
 		t.Fatalf("asked for %q", d.asked[0].Org)
 	}
@@ -96,7 +97,7 @@ func TestALeadSeesTheirOwnOrganisationsArrivals(t *testing.T) {
 
 func TestPastedRowsGoToTheImport(t *testing.T) {
 	desk := uitest.New(t)
-	s := arrivals.New(desk, &data{}, ui.To(ui.PageArrivals))
+	s := arrivals.New(desk, listing(desk, &data{}), ui.To(ui.PageArrivals))
 	desk.Put(s)
 	s.(ui.Paster).Pasted("ref\tgiven_name\nA1\tAmara")
 	if len(desk.Routes) != 1 || desk.Routes[0].Get("from") != "clipboard" {

@@ -19,7 +19,7 @@ import (
 )
 
 type gapData struct {
-	arrivals.GapData
+	fakeStore
 	list m.GapList
 }
 
@@ -50,7 +50,7 @@ func (d *overview) Overview(_ context.Context, f today.OverviewFilter) (all []to
 
 func openGrid(t *testing.T, r ui.Route) (*uitest.Desk, *overview) {
 	desk, d := uitest.New(t), &overview{}
-	desk.Put(arrivals.Open(desk, d, r))
+	desk.Put(arrivals.Open(desk, listing(desk, d), r))
 	return desk, d
 }
 
@@ -123,10 +123,10 @@ func TestNobodyStartsWorkBeforeTheyLand(t *testing.T) {
 
 func TestOnePersonIsOfferedTheirBestAction(t *testing.T) {
 	desk, id := uitest.New(t), m.ID{1}
-	desk.Put(arrivals.Open(desk, &gapData{list: m.GapList{Rows: []m.GapRow{{
+	desk.Put(arrivals.Open(desk, listing(desk, &gapData{list: m.GapList{Rows: []m.GapRow{{
 		Arrival: id, Name: "Kofi Ansah", Lacks: []m.Lack{{Want: m.WantLead, Label: "no lead"}},
 		Act: m.Way{Label: "Choose someone", Do: m.NameTeam{Arrival: id}},
-	}}}}, ui.To(ui.PageArrivals)))
+	}}}}), ui.To(ui.PageArrivals)))
 	uitest.Wants(t, desk.Page(), "Kofi Ansah", "No lead")
 	selectAll(desk)
 	uitest.Press(t, desk, "More")

@@ -8,7 +8,7 @@ import (
 // Help says what the page is for.
 func (s *screen) Help() []ui.HelpSection {
 	forAll := []ui.HelpSection{
-		{Heading: "Who is listed", Body: "“Expected and staying” shows everyone who is still to arrive or is staying in a room. " +
+		{Heading: "Who is listed", Body: "“Current” shows everyone who is still to arrive or is staying in a room. " +
 			"It also shows people who live elsewhere and may still have calls or steps, usually for 9 months after they arrive. " +
 			"The people who need help most urgently are at the top. Select a column heading to sort the list."},
 		readyHelp,
@@ -18,7 +18,7 @@ func (s *screen) Help() []ui.HelpSection {
 	return rolehelp.For(s.desk, forAll, []ui.HelpSection{
 		{Heading: "Other lists", Body: "“Needs something” shows only the people who have something due or late, " +
 			"with their late steps and requests for help. “Everyone” includes past arrivals. You can also select a month."},
-		{Heading: "Hand over before you go on leave", Body: "In “Expected and staying”, change “Any lead” to your name. " +
+		{Heading: "Hand over before you go on leave", Body: "In “Current”, change “Any lead” to your name. " +
 			"Tick “Select all”, then select “Assign team”. Choose the role “Recruitment lead” and the colleague who will cover for you. " +
 			"If you are also someone’s pastoral contact, assign that role too. Open each incident that you own, and select “Pass to someone else”. When you return, assign the same people to yourself."},
 		{Heading: "Selecting people", Body: "Tick a box, or press Space on a row. Hold Shift to tick several rows at once. " +

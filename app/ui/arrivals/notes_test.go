@@ -24,7 +24,7 @@ func TestCommonNotesOnlyShowWhereTheyAreTheReason(t *testing.T) {
 		"now": "No contact for 12 days · 3 steps late · Waiting for 2 types of help",
 	} {
 		desk := uitest.New(t)
-		desk.Put(arrivals.Open(desk, data, ui.To(ui.PageArrivals).Set("days", days)))
+		desk.Put(arrivals.Open(desk, listing(desk, data), ui.To(ui.PageArrivals).Set("days", days)))
 		for row, want := range []string{first, "3 steps late", "No volunteer (Bank)", "Waiting for 2 types of help"} {
 			expect.Equal(t, grid(desk).Cells(row)[notesColumn].Text, want, days)
 		}

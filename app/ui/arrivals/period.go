@@ -20,7 +20,7 @@ const expectedAndStaying, everyone, everyoneExpected = "", "everyone", "expected
 const recentDays = 7 // how long someone is still in everyoneExpected after landing
 
 var views = []xwidget.Option{
-	{Value: expectedAndStaying, Label: "Expected and staying"},
+	{Value: expectedAndStaying, Label: "Current"},
 	{Value: standing.InNeed, Label: "Needs something"},
 	{Value: everyone, Label: "Everyone"},
 }

@@ -12,7 +12,7 @@ import (
 	m "settle.example/settle/marketplace"
 )
 
-var threeViews = []string{"Expected and staying", "Needs something", "Everyone"}
+var threeViews = []string{"Current", "Needs something", "Everyone"}
 
 func menu(desk *uitest.Desk) *xwidget.Select { return uitest.All[*xwidget.Select](desk.Page())[0] }
 
@@ -54,7 +54,7 @@ func TestEachChoiceListsItsPeopleAndOutlastsBack(t *testing.T) {
 		{"Needs something", "Ada Bea"},
 		{"August 2026", "Dev"},
 		{"March 2027", "Cai"},
-		{"Expected and staying", "Ada Bea Cai"},
+		{"Current", "Ada Bea Cai"},
 	} {
 		choose(t, menu(desk), c[0])
 		for _, d := range []*uitest.Desk{desk, w.open(w.office, desk.Noted[len(desk.Noted)-1].With)} {
@@ -89,10 +89,10 @@ func TestEveryRouteSaysWhoItListsAndSavesItsReleasedColumns(t *testing.T) {
 		label   string
 		columns []string
 	}{
-		"":                                {"Expected and staying", due},
-		"show=gaps":                       {"Expected and staying", due},
-		"days=nonsense":                   {"Expected and staying", due},
-		"landed=2026-09..2026-07":         {"Expected and staying", due},
+		"":                                {"Current", due},
+		"show=gaps":                       {"Current", due},
+		"days=nonsense":                   {"Current", due},
+		"landed=2026-09..2026-07":         {"Current", due},
 		"show=gaps&days=now&org=mine":     {"Needs something", due},
 		"days=7":                          {"Next 7 days, plus problems", due},
 		"days=56":                         {"Next 56 days, plus problems", due},
@@ -135,5 +135,5 @@ func TestAnImportOfSeveralMonthsOpensWithEveryoneSelected(t *testing.T) {
 		c := w.arrival("Ada", "RA2", days)
 		people, landings = append(people, w.Do(w.office, c).Subjects[0]), append(landings, c.Facts.At.Date())
 	}
-	uitest.Wants(t, w.open(w.office, ui.GapsOf(people, landings).With).Page(), "Expected and staying", "Find beds (3)")
+	uitest.Wants(t, w.open(w.office, ui.GapsOf(people, landings).With).Page(), "Current", "Find beds (3)")
 }

@@ -30,7 +30,6 @@ var acts = map[marketplace.BookingAction]act{
 	marketplace.ActLeft:     {"Record departure", true, (*screen).left},
 	marketplace.ActNoShow:   {"Record no-show", false, (*screen).noShow},
 	marketplace.ActMove:     {"Move to another room", false, (*screen).move},
-	marketplace.ActPropose:  {changeLabel, false, (*screen).change},
 }
 
 // toolbar sorts the actions into those that the booking's state calls for, and those under More.
@@ -88,7 +87,7 @@ func (s *screen) buttons() (all []fyne.CanvasObject) {
 		all = append(all, b)
 	}
 	if len(s.slips()) > 0 {
-		all = append(all, xwidget.NewButton(xwidget.Quiet, correctLabel, func() { s.correct(s.otherSlips()) }))
+		all = append(all, xwidget.NewButton(xwidget.Secondary, changeLabel, s.change))
 	}
 	return append(all, xwidget.NewMoreButton(t.more...))
 }
@@ -122,8 +121,6 @@ func (s *screen) isLikely(a marketplace.BookingAction) bool {
 	switch a {
 	case marketplace.ActDecline, marketplace.ActLeft:
 		return true
-	case marketplace.ActPropose:
-		return s.b.State != marketplace.StateAccepted
 	case marketplace.ActWithdraw:
 		return s.b.State == marketplace.StateDraft || s.b.Clearance.Stopped
 	case marketplace.ActNoShow:

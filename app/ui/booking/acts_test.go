@@ -36,15 +36,15 @@ func TestAnswersComeOutAsCommands(t *testing.T) {
 		f                 *fake
 		want              marketplace.Command
 	}{
-		{"send a draft", "Send request", "", draft(), marketplace.RequestBooking{Booking: id(9)}},
-		{"withdraw", "Withdraw", "", requested(guest), marketplace.WithdrawBooking{Booking: id(9)}},
-		{"accept", "Accept", "Accept", requested(host), marketplace.AcceptBooking{Booking: id(9), OnlyIfRead: true}},
-		{"accepted by phone", "Record acceptance", "Record acceptance", mine, marketplace.AcceptBooking{Booking: id(9), Via: marketplace.ViaPhone}},
-		{"accepted by phone, of a list", "Record acceptance", "Record acceptance", listed, marketplace.AcceptBooking{Booking: id(9), Via: marketplace.ViaPhone}},
-		{"confirm", "Confirm booking", "Confirm", accepted(guest), marketplace.ConfirmBooking{Booking: id(9)}},
-		{"release", "Release nights", "", released, marketplace.ReleaseBooking{Booking: id(9)}},
-		{"no show", "Record no-show", "", confirmed(guest, date(2026, 11, 20)), marketplace.MarkNoShow{Booking: id(9)}},
-		{"arrived, on the day booked", "Record arrival", "Record arrival", confirmed(host, date(2026, 11, 20)), marketplace.MarkArrived{Booking: id(9), On: date(2026, 11, 20)}},
+		{"send a draft", "Send request", "", draft(), marketplace.RequestBooking{Booking: empty.Booking}},
+		{"withdraw", "Withdraw", "", requested(guest), marketplace.WithdrawBooking{Booking: empty.Booking}},
+		{"accept", "Accept", "Accept", requested(host), marketplace.AcceptBooking{Booking: empty.Booking, OnlyIfRead: true}},
+		{"accepted by phone", "Record acceptance", "Record acceptance", mine, marketplace.AcceptBooking{Booking: empty.Booking, Via: marketplace.ViaPhone}},
+		{"accepted by phone, of a list", "Record acceptance", "Record acceptance", listed, marketplace.AcceptBooking{Booking: empty.Booking, Via: marketplace.ViaPhone}},
+		{"confirm", "Confirm booking", "Confirm", accepted(guest), marketplace.ConfirmBooking{Booking: empty.Booking}},
+		{"release", "Release nights", "", released, marketplace.ReleaseBooking{Booking: empty.Booking}},
+		{"no show", "Record no-show", "", confirmed(guest, date(2026, 11, 20)), marketplace.MarkNoShow{Booking: empty.Booking}},
+		{"arrived, on the day booked", "Record arrival", "Record arrival", confirmed(host, date(2026, 11, 20)), marketplace.MarkArrived{Booking: empty.Booking, On: date(2026, 11, 20)}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			d, _ := open(t, c.f)
@@ -94,7 +94,7 @@ func TestDecliningNeedsAReason(t *testing.T) {
 	expect.Len(t, d.Done, 0) // not without a reason
 	in[*xwidget.Select](t, shown.Content).SetValue("home_repairs")
 	say(t, d, "Decline")
-	expect.Equal[any](t, last(t, d), marketplace.DeclineBooking{Booking: id(9), Reason: marketplace.ReasonHomeRepairs})
+	expect.Equal[any](t, last(t, d), marketplace.DeclineBooking{Booking: empty.Booking, Reason: marketplace.ReasonHomeRepairs})
 }
 
 func TestCancellingSaysWhoAndWhy(t *testing.T) {
@@ -107,7 +107,7 @@ func TestCancellingSaysWhoAndWhy(t *testing.T) {
 	who.OnChanged(who.Options[1])
 	in[*xwidget.Select](t, shown.Content).SetValue("host_unwell")
 	say(t, d, "Cancel booking")
-	expect.Equal[any](t, last(t, d), marketplace.CancelBooking{Booking: id(9), Side: marketplace.SideHost, Reason: marketplace.ReasonHostUnwell})
+	expect.Equal[any](t, last(t, d), marketplace.CancelBooking{Booking: empty.Booking, Side: marketplace.SideHost, Reason: marketplace.ReasonHostUnwell})
 }
 
 func TestAHostCancelsForTheirOwnSideOnly(t *testing.T) {
@@ -115,7 +115,7 @@ func TestAHostCancelsForTheirOwnSideOnly(t *testing.T) {
 	f.detail.GuestOrg = "RTP"
 	d := uitest.New(t)
 	d.Person.Roles = marketplace.RoleHost
-	d.Put(booking.New(d, f, ui.ToID(ui.PageBooking, id(9))))
+	d.Put(booking.New(d, f, ui.ToID(ui.PageBooking, empty.Booking)))
 	uitest.Press(t, d, "Cancel booking")
 	uitest.Lacks(t, dialog(t, d, "Cancel this booking?").Content, "Who is cancelling?")
 }
@@ -129,14 +129,14 @@ func TestLeavingEarlyNeedsAReasonAndLeavingOnTimeNone(t *testing.T) {
 	uitest.Wants(t, shown.Content, "Select the reason that fits best.")
 	in[*xwidget.Select](t, shown.Content).SetValue("found_own_home")
 	say(t, d, "Record departure")
-	expect.Equal[any](t, last(t, d), marketplace.MarkLeft{Booking: id(9), On: date(2026, 11, 21), Reason: marketplace.ReasonFoundOwnHome})
+	expect.Equal[any](t, last(t, d), marketplace.MarkLeft{Booking: empty.Booking, On: date(2026, 11, 21), Reason: marketplace.ReasonFoundOwnHome})
 
 	f.detail.Fold.Dates.To, f.detail.Dates.To = date(2026, 11, 21), date(2026, 11, 21)
 	d, _ = open(t, f)
 	uitest.Press(t, d, "Record departure")
 	uitest.Lacks(t, dialog(t, d, "Record that "+guest+" left").Content, "Why did they leave early?")
 	say(t, d, "Record departure")
-	expect.Equal[any](t, last(t, d), marketplace.MarkLeft{Booking: id(9), On: date(2026, 11, 21)})
+	expect.Equal[any](t, last(t, d), marketplace.MarkLeft{Booking: empty.Booking, On: date(2026, 11, 21)})
 }
 
 func TestADateThatIsNotOneIsToldAtItsField(t *testing.T) {
@@ -173,14 +173,14 @@ func TestAChangeIsProposedAndRefusedAtItsField(t *testing.T) {
 	d.Do = func(marketplace.Command) (marketplace.Receipt, error) {
 		return marketplace.Receipt{}, marketplace.Errorf(marketplace.NotFree, "The room is taken on some of these nights.").On("dates")
 	}
-	uitest.Press(t, d, "Change or extend")
-	shown := dialog(t, d, "Change or extend")
+	uitest.Press(t, d, "Change")
+	shown := dialog(t, d, "Change this booking")
 	in[*xwidget.DateRangeField](t, shown.Content).SetValue(december.From.Time(), (december.To + 7).Time())
 	say(t, d, "Save change")
-	want := marketplace.CorrectBooking{Booking: id(9), Dates: marketplace.Range{To: december.To + 7}}
+	want := marketplace.CorrectBooking{Booking: empty.Booking, Dates: marketplace.Range{To: december.To + 7}}
 	expect.Equal[any](t, last(t, d), want)
 	uitest.Wants(t, shown.Content, "The room is taken on some of these nights.")
-	what := in[*xwidget.RadioGroup](t, shown.Content)
+	what := in[*xwidget.Select](t, shown.Content)
 	what.SetValue("The rent")
 	what.OnChanged(xwidget.Option{})
 	in[*xwidget.MoneyField](t, shown.Content).SetText("a lot")
@@ -192,16 +192,16 @@ func TestAChangeIsProposedAndRefusedAtItsField(t *testing.T) {
 func TestALeadsAnswerForTheHostSaysWhoseItIs(t *testing.T) {
 	f := confirmed(marketplace.SideGuest, december.From)
 	f.detail.Fold.Changes = []marketplace.BookingChange{{ID: id(77), Facts: marketplace.ChangeProposed{
-		Booking: id(9), Side: marketplace.SideGuest, Dates: december, Week: 9000, Deadline: at(24, 9, 0),
+		Booking: empty.Booking, Side: marketplace.SideGuest, Dates: december, Week: 9000, Deadline: at(24, 9, 0),
 	}}}
 	f.detail.Actions = []marketplace.BookingAction{marketplace.ActAgree, marketplace.ActRefuse}
 	d, page := open(t, f)
 	d.SayYes = true
 	uitest.Lacks(t, page, "Accept change", "Decline change")
 	uitest.Press(t, d, "The host said no")
-	expect.Equal[any](t, last(t, d), marketplace.AnswerChange{Booking: id(9), Change: id(77), ForHost: true})
+	expect.Equal[any](t, last(t, d), marketplace.AnswerChange{Booking: empty.Booking, Change: id(77), ForHost: true})
 	uitest.Press(t, d, "Withdraw change")
-	expect.Equal[any](t, last(t, d), marketplace.AnswerChange{Booking: id(9), Change: id(77)})
+	expect.Equal[any](t, last(t, d), marketplace.AnswerChange{Booking: empty.Booking, Change: id(77)})
 	uitest.Press(t, d, "The host said yes")
 	uitest.Wants(t, d.Dialogs[0].Content, "recorded as the host’s answer")
 }
@@ -211,16 +211,16 @@ func TestAProposalStartsFromAChangeThatWaitsForTheCalendar(t *testing.T) {
 	agreed := marketplace.ChangeProposed{Dates: marketplace.Range{From: december.From, To: december.To + 3}, Week: 7000}
 	f.detail.Fold.Changes = []marketplace.BookingChange{{Facts: agreed, State: marketplace.ChangeAgreed}}
 	d, _ := open(t, f)
-	uitest.Press(t, d, "Change or extend")
+	uitest.Press(t, d, "Change")
 	say(t, d, "Save change")
-	expect.Equal[any](t, last(t, d), marketplace.CorrectBooking{Booking: id(9), Dates: marketplace.Range{To: agreed.Dates.To}})
+	expect.Equal[any](t, last(t, d), marketplace.CorrectBooking{Booking: empty.Booking, Dates: marketplace.Range{To: agreed.Dates.To}})
 }
 
 func TestAChangeOfTheOtherSideIsAnswered(t *testing.T) {
 	f := confirmed(marketplace.SideHost, december.From)
 	propose := func(side marketplace.Side) {
 		f.detail.Fold.Changes = []marketplace.BookingChange{{ID: id(77), Facts: marketplace.ChangeProposed{
-			Booking: id(9), Side: side,
+			Booking: empty.Booking, Side: side,
 			Dates: marketplace.Range{From: december.From + 3, To: december.To + 3}, Week: 9600, Deadline: at(24, 9, 0),
 		}}}
 		f.actions()
@@ -230,7 +230,7 @@ func TestAChangeOfTheOtherSideIsAnswered(t *testing.T) {
 	uitest.Wants(t, page, "Guest’s proposed change", "New leaving date\nThursday 7 January 2027", "Who pays", "3 days left")
 	uitest.Press(t, d, "Accept change")
 	say(t, d, "Accept change")
-	expect.Equal[any](t, last(t, d), marketplace.AnswerChange{Booking: id(9), Change: id(77), Agree: true})
+	expect.Equal[any](t, last(t, d), marketplace.AnswerChange{Booking: empty.Booking, Change: id(77), Agree: true})
 
 	propose(marketplace.SideHost)
 	d, page = open(t, f)
@@ -238,7 +238,7 @@ func TestAChangeOfTheOtherSideIsAnswered(t *testing.T) {
 	uitest.Wants(t, page, "Your proposed change")
 	uitest.Lacks(t, page, "Accept change")
 	uitest.Press(t, d, "Withdraw change")
-	expect.Equal[any](t, last(t, d), marketplace.AnswerChange{Booking: id(9), Change: id(77)})
+	expect.Equal[any](t, last(t, d), marketplace.AnswerChange{Booking: empty.Booking, Change: id(77)})
 }
 
 func TestARightToRentCheckIsRecordedWithoutADocument(t *testing.T) {
@@ -248,7 +248,7 @@ func TestARightToRentCheckIsRecordedWithoutADocument(t *testing.T) {
 	shown := dialog(t, d, "Right to rent check")
 	in[*xwidget.RadioGroup](t, shown.Content).SetValue("host")
 	say(t, d, "Record check")
-	expect.Equal[any](t, last(t, d), marketplace.RecordRightToRent{Booking: id(9), On: date(2026, 11, 21), ByHost: true, Adult: 1})
+	expect.Equal[any](t, last(t, d), marketplace.RecordRightToRent{Booking: empty.Booking, On: date(2026, 11, 21), ByHost: true, Adult: 1})
 }
 
 func TestWhoActsForBothSidesSeesTheThingToDoFirst(t *testing.T) {
@@ -267,7 +267,7 @@ func TestWhoActsForBothSidesSeesTheThingToDoFirst(t *testing.T) {
 		}
 		labels = append(labels, label)
 	})
-	want := []string{"Back", "Confirm booking (green)", "Correct this booking", "More"}
+	want := []string{"Report a problem", "Back", "Confirm booking (green)", "Change", "More"}
 	if len(labels) < len(want) || !slices.Equal(labels[:len(want)], want) {
 		t.Fatalf("the buttons are %q, want %q first", labels, want)
 	}
@@ -284,7 +284,7 @@ func TestAHostReadsTheNoteAndNoAdviceForLeads(t *testing.T) {
 		f.detail.State, f.detail.Actions = state, nil
 		d := uitest.New(t)
 		d.Person.Roles = marketplace.RoleHost
-		d.Put(booking.New(d, f, ui.ToID(ui.PageBooking, id(9))))
+		d.Put(booking.New(d, f, ui.ToID(ui.PageBooking, empty.Booking)))
 		expect.Lacks(t, uitest.Said(uitest.Unfold(d.Page())), "another room")
 	}
 }
@@ -300,5 +300,5 @@ func TestOnlyARecordedCheckCanBeMarkedAsAMistake(t *testing.T) {
 	uitest.Press(t, d, "Mark a check as a mistake")
 	uitest.Wants(t, dialog(t, d, "Mark a right to rent check as a mistake").Content, "on 20 November 2026")
 	say(t, d, "Mark as a mistake")
-	expect.Equal[any](t, last(t, d), marketplace.MisfileRightToRent{Booking: id(9), Adult: 1})
+	expect.Equal[any](t, last(t, d), marketplace.MisfileRightToRent{Booking: empty.Booking, Adult: 1})
 }

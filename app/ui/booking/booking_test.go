@@ -109,10 +109,10 @@ func TestAConflictIsExplainedAndOtherRoomsAreListed(t *testing.T) {
 	uitest.Wants(t, page, "Double booked", "Nobody is at fault", "The room is reserved for Farah Khan", "Other rooms for the same nights",
 		"Garden room with its own bathroom", "Closest match", "£115.00 a week, £460.00 in total. This room costs £19.00 a week more.")
 	uitest.Press(t, d, "Request room")
-	want := marketplace.RequestBooking{Room: id(51), Arrivals: []marketplace.ID{id(101)}, Dates: december, Instead: id(9)}
+	want := marketplace.RequestBooking{Room: id(51), Arrivals: []marketplace.ID{id(101)}, Dates: december, Instead: empty.Booking}
 	expect.Equal[any](t, last(t, d), want)
 	uitest.Press(t, d, "Search for more rooms")
-	if r := d.Routes[len(d.Routes)-1]; r.Page != ui.PageFind || r.Get("arrive") != "2026-12-07" || r.Get("near") != "RA201" || r.GetID("instead") != id(9) {
+	if r := d.Routes[len(d.Routes)-1]; r.Page != ui.PageFind || r.Get("arrive") != "2026-12-07" || r.Get("near") != "RA201" || r.GetID("instead") != empty.Booking {
 		t.Errorf("went to %v", r)
 	}
 }
@@ -128,7 +128,7 @@ func TestMovingTakesABookingThatIsAgreed(t *testing.T) {
 	expect.Equal(t, in[*xwidget.Banner](t, d.Sheets[0].Content).Kind, xwidget.BannerWarning)
 	expect.Len(t, uitest.All[*xwidget.Scroll](d.Sheets[0].Content), 0) // the sheet scrolls, clear of its buttons
 
-	f.rows = []marketplace.BookingRow{{Booking: id(9)}, {Booking: id(10), RoomTitle: "Loft room with a desk", State: marketplace.StateConfirmed, Dates: december}}
+	f.rows = []marketplace.BookingRow{{Booking: empty.Booking}, {Booking: id(10), RoomTitle: "Loft room with a desk", State: marketplace.StateConfirmed, Dates: december}}
 	f.rows[1].Dates.From = f.detail.Dates.From - 1
 	d, _ = open(t, f)
 	uitest.Lacks(t, d.Page(), "Record move") // that is the room they came from
@@ -136,13 +136,13 @@ func TestMovingTakesABookingThatIsAgreed(t *testing.T) {
 	f.rows[1].Dates.From = f.detail.Dates.From + 1
 	d, _ = open(t, f)
 	uitest.Press(t, d, "Record move")
-	expect.Equal(t, d.Routes, []ui.Route{moveRoute(id(9), id(10))})
+	expect.Equal(t, d.Routes, []ui.Route{moveRoute(empty.Booking, id(10))})
 }
 
 func TestMessagesAreReadWrittenAndNotLost(t *testing.T) {
 	f := confirmed(marketplace.SideGuest, december.From)
 	d := uitest.New(t)
-	s := booking.New(d, f, ui.ToID(ui.PageBooking, id(9)))
+	s := booking.New(d, withSteps{f}, ui.ToID(ui.PageBooking, empty.Booking))
 	d.Put(s)
 	page := d.Window().Content()
 	uitest.Wants(t, page, "Does she need a parking space?", "You, 21 November 2026, 08:52")
@@ -159,7 +159,7 @@ func TestMessagesAreReadWrittenAndNotLost(t *testing.T) {
 		t.Error("what was typed is gone")
 	}
 	uitest.Press(t, d, "Send")
-	expect.Equal[any](t, last(t, d), marketplace.WriteLetter{About: id(9), Text: "Welcome from all of us"})
+	expect.Equal[any](t, last(t, d), marketplace.WriteLetter{About: empty.Booking, Text: "Welcome from all of us"})
 	if box.Text() != "" || s.(ui.Leaver).Leave() != "" {
 		t.Error("the message is still in its box")
 	}
@@ -198,7 +198,7 @@ func TestALeadAtAThirdTrustCannotEmailTheHost(t *testing.T) {
 	f.detail.GuestOrg, f.detail.HostOrg, f.detail.Actions = "RXX", "RXX", nil
 	d := uitest.New(t)
 	d.Person.Roles = marketplace.RoleLead
-	d.Put(booking.New(d, f, ui.ToID(ui.PageBooking, id(9))))
+	d.Put(booking.New(d, f, ui.ToID(ui.PageBooking, empty.Booking)))
 	uitest.Wants(t, d.Page(), "Quiet double room")
 	uitest.Lacks(t, d.Page(), "Email the host")
 }
@@ -242,13 +242,13 @@ func TestSomebodyOfNeitherSideReadsNoMessages(t *testing.T) {
 	f.detail.Actions, f.detail.GuestOrg, f.detail.HostOrg = nil, "RTP", "RTP"
 	d := uitest.New(t)
 	d.Person.Roles = marketplace.RoleVolunteer
-	d.Put(booking.New(d, f, ui.ToID(ui.PageBooking, id(9))))
+	d.Put(booking.New(d, f, ui.ToID(ui.PageBooking, empty.Booking)))
 	uitest.Wants(t, d.Page(), "Only the people who manage this booking can read and send messages.")
 }
 
 func TestHelpIsThere(t *testing.T) {
 	d := uitest.New(t)
-	if got := len(booking.New(d, requested(marketplace.SideGuest), ui.ToID(ui.PageBooking, id(9))).(ui.Helper).Help()); got < 3 {
+	if got := len(booking.New(d, requested(marketplace.SideGuest), ui.ToID(ui.PageBooking, empty.Booking)).(ui.Helper).Help()); got < 3 {
 		t.Fatalf("%d sections of help", got)
 	}
 }
@@ -258,7 +258,7 @@ func TestAConflictIsShownToTheHostTooAndWhereNothingIsFree(t *testing.T) {
 	f.detail.Side, f.detail.GuestOrg = marketplace.SideHost, "RTP"
 	d := uitest.New(t)
 	d.Person.Roles = marketplace.RoleHost
-	d.Put(booking.New(d, f, ui.ToID(ui.PageBooking, id(9))))
+	d.Put(booking.New(d, f, ui.ToID(ui.PageBooking, empty.Booking)))
 	uitest.Wants(t, d.Page(), "The guest’s lead needs to request another room", "Garden room with its own bathroom")
 	uitest.Lacks(t, d.Page(), "Request room", "Search for more rooms")
 
@@ -319,7 +319,7 @@ func TestWhereARequestStandsBetweenTheComputers(t *testing.T) {
 	uitest.Lacks(t, page, "accepted automatically", "recorded that Amara Obi accepted by phone")
 
 	d := uitest.New(t)
-	s := booking.New(d, waits, ui.ToID(ui.PageBooking, id(9)))
+	s := booking.New(d, waits, ui.ToID(ui.PageBooking, empty.Booking))
 	d.Put(s)
 	waits.detail.Turn.HostLinked = true
 	s.(ui.Sharer).Shared(ui.Sharing{})
@@ -333,7 +333,7 @@ func TestThePackIsTheMainButtonBeforeTheStay(t *testing.T) {
 
 func TestTheStatusAndNewMessagesAreSpoken(t *testing.T) {
 	f, d := confirmed(marketplace.SideGuest, december.From), uitest.New(t)
-	s := booking.New(d, f, ui.ToID(ui.PageBooking, id(9)))
+	s := booking.New(d, f, ui.ToID(ui.PageBooking, empty.Booking))
 	d.Put(s)
 	f.letters = append(f.letters, marketplace.Letter{From: host, Text: "There are 3 steps."})
 	s.(ui.Reloader).Reload(marketplace.Change{})
@@ -355,7 +355,7 @@ func (packSent) Journey(context.Context, marketplace.ID) (marketplace.Journey, e
 
 func TestASentPackIsNotAskedForAgain(t *testing.T) {
 	d := uitest.New(t)
-	d.Put(booking.New(d, packSent{confirmed(marketplace.SideGuest, december.From)}, ui.ToID(ui.PageBooking, id(9))))
+	d.Put(booking.New(d, packSent{confirmed(marketplace.SideGuest, december.From)}, ui.ToID(ui.PageBooking, empty.Booking)))
 	expect.Equal(t, uitest.Button(d.Page(), "Create pack").Kind == xwidget.Primary, false)
 }
 

@@ -20,14 +20,14 @@ type phonedHost struct {
 
 func (h phonedHost) Notices(context.Context, marketplace.ID) ([]notice.Notice, error) {
 	now := at(21, 9, 0)
-	a := notice.Agreement{ID: id(9), Room: id(50), Person: id(2), Stage: notice.Confirmed, Since: now, Dates: december, LeftEarly: h.leftEarly}
+	a := notice.Agreement{ID: empty.Booking, Room: id(50), Person: id(2), Stage: notice.Confirmed, Since: now, Dates: december, LeftEarly: h.leftEarly}
 	a.Introduction = notice.Introduction{Version: "1", Since: now, Guests: []notice.Guest{{Name: guest}}}
 	return notice.Of([]notice.Agreement{a}, now), nil
 }
 
 func TestOneCallCoversEveryNotice(t *testing.T) {
 	d := uitest.New(t)
-	d.Put(booking.New(d, phonedHost{fake: confirmed(marketplace.SideGuest, december.From)}, ui.ToID(ui.PageBooking, id(9))))
+	d.Put(booking.New(d, phonedHost{fake: confirmed(marketplace.SideGuest, december.From)}, ui.ToID(ui.PageBooking, empty.Booking)))
 	shown := uitest.Painted(d.Window().Content())
 	expect.Equal(t, strings.Count(shown, "Please phone"), 2)
 	expect.Equal(t, strings.Count(shown, "It is confirmed."), 1)
@@ -35,6 +35,6 @@ func TestOneCallCoversEveryNotice(t *testing.T) {
 
 func TestNewsOfAnEarlyDepartureHasABanner(t *testing.T) {
 	d := uitest.New(t)
-	d.Put(booking.New(d, phonedHost{confirmed(marketplace.SideGuest, december.From), true}, ui.ToID(ui.PageBooking, id(9))))
+	d.Put(booking.New(d, phonedHost{confirmed(marketplace.SideGuest, december.From), true}, ui.ToID(ui.PageBooking, empty.Booking)))
 	uitest.Wants(t, d.Page(), "Before you contact the host")
 }

@@ -15,7 +15,7 @@ func TestARoomPutInAMembersNameIsConfirmedBeforeAnyAnswer(t *testing.T) {
 	d, f := uitest.New(t), requested(marketplace.SideNone)
 	d.Person.Roles = marketplace.RoleHost
 	f.room.Facts.Host, f.room.Owner = marketplace.ID{}, d.Person.Person
-	d.Put(booking.New(d, f, ui.ToID(ui.PageBooking, id(9))))
+	d.Put(booking.New(d, f, ui.ToID(ui.PageBooking, empty.Booking)))
 	uitest.Wants(t, d.Page(), "Waiting for your answer", "Accept or decline by")
 	uitest.Lacks(t, d.Page(), "Email the host")
 	uitest.Press(t, d, "This is my room")

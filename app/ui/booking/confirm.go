@@ -24,8 +24,8 @@ func (s *screen) openIfAsked() {
 	change, hasChange := s.b.Fold.OpenChange(s.now())
 	switch _, guest := s.sides(); {
 	case first == "correct" && len(s.slips()) > 0:
-		s.correct(s.slips())
-	case first == "change" && s.can(marketplace.ActPropose):
+		s.changeAt("")
+	case first == "change" && len(s.slips()) > 0:
 		s.change()
 		s.newDates = marketplace.Range{}
 	case first == "payer" && s.b.pay.MayChange:

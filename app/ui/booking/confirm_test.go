@@ -19,7 +19,7 @@ func TestConfirmingAnImportedRoomTakesItsAddress(t *testing.T) {
 	uitest.Find(dialog, func(*xwidget.TextField) bool { return true }).SetText("4 Invented Road ")
 	say(t, d, "Confirm")
 	expect.Equal[any](t, d.Done[0].(marketplace.Batch).Commands, []marketplace.Command{
-		marketplace.GiveAddress{Rooms: []marketplace.ID{id(50)}, Address: "4 Invented Road"}, marketplace.ConfirmBooking{Booking: id(9)},
+		marketplace.GiveAddress{Rooms: []marketplace.ID{id(50)}, Address: "4 Invented Road"}, marketplace.ConfirmBooking{Booking: empty.Booking},
 	})
 }
 

@@ -18,15 +18,12 @@ import (
 	"settle.example/settle/marketplace/payment"
 )
 
-const (
-	changeLabel  = "Change or extend"
-	correctLabel = "Correct this booking"
-)
+const changeLabel = "Change"
 
 // correctionForm asks what is wrong or has changed, and shows the nights and money before and after.
 type correctionForm struct {
 	*screen
-	choice          *xwidget.RadioGroup
+	choice          *xwidget.Select
 	wrong           *xwidget.Field
 	agreed, readOut *xwidget.CheckBox
 	parts           map[string]slipPart // by the label of their slip
@@ -40,46 +37,45 @@ type correctionForm struct {
 }
 
 // change opens at the dates, which are what usually changes.
-func (s *screen) change() {
-	f := s.newCorrection("What do you want to change?", []slip{{datesSlip, (*correctionForm).dates}, {"The rent", (*correctionForm).newRent}})
-	f.choose(datesSlip)
-	longer := marketplace.ProposeChange{Booking: s.b.Booking, Dates: marketplace.Range{From: s.b.Dates.From, To: s.b.Dates.To + 1}}
-	f.open(ui.ActForm{Title: changeLabel, Verb: "Save change", Example: longer})
-}
+func (s *screen) change() { s.changeAt(datesSlip) }
 
-func (s *screen) correct(slips []slip) {
-	f := s.newCorrection("What is wrong?", slips)
-	if len(slips) < len(s.slips()) {
-		f.wrong.Hint = "For the dates, use “" + changeLabel + "”."
-	}
+// changeAt starts with one slip chosen, if it is offered. If not, a lone slip is chosen.
+func (s *screen) changeAt(first string) {
+	slips := s.slips()
+	f := s.newCorrection(slips)
 	if len(slips) == 1 {
-		f.choose(slips[0].label)
+		first = slips[0].label
 	}
-	f.open(ui.ActForm{Title: correctLabel, Verb: "Save correction"})
+	if _, offered := f.parts[first]; offered {
+		f.choice.SetValue(first)
+		f.chosen()
+	}
+	form := ui.ActForm{Title: "Change this booking", Verb: "Save change"}
+	if first == datesSlip && s.can(marketplace.ActPropose) {
+		form.Example = marketplace.ProposeChange{Booking: s.b.Booking, Dates: marketplace.Range{From: s.b.Dates.From, To: s.b.Dates.To + 1}}
+	}
+	f.open(form)
 }
 
-func (s *screen) newCorrection(question string, slips []slip) *correctionForm {
-	f := &correctionForm{screen: s, parts: map[string]slipPart{}, inputs: xwidget.VBox(look.Space16), outcome: xwidget.VBox(look.Space4)}
+func (s *screen) newCorrection(slips []slip) *correctionForm {
+	f := &correctionForm{screen: s, parts: map[string]slipPart{}, inputs: xwidget.VBox(look.Space16), outcome: xwidget.VBox(look.Space8)}
 	var options []xwidget.Option
 	for _, slip := range slips {
 		f.parts[slip.label] = slip.build(f)
 		options = append(options, xwidget.Option{Value: slip.label, Label: slip.label})
 		f.fields = append(f.fields, f.parts[slip.label].fields...)
 	}
-	f.choice = xwidget.NewRadioGroup(options, func(xwidget.Option) { f.chosen() })
-	f.wrong = xwidget.NewField(question, "", f.choice)
+	f.choice = xwidget.NewSelect("Select", options, func(xwidget.Option) { f.chosen() })
+	f.wrong = xwidget.NewField("What do you want to change?", "", f.choice)
 	f.agreed = xwidget.NewCheckBox("The host has already agreed to this", func(bool) { f.preview() })
 	f.readOut = xwidget.NewCheckBox("I have read this to the host", nil)
 	return f
 }
 
-func (f *correctionForm) choose(label string) {
-	f.choice.SetValue(label)
-	f.chosen()
-}
-
 func (f *correctionForm) open(form ui.ActForm) {
-	form.Content, form.Fields = []fyne.CanvasObject{f.wrong.WithKey("slip"), f.inputs, f.outcome}, f.fields
+	questions := xwidget.VBox(look.Space16, f.wrong.WithKey("slip"), f.inputs)
+	form.Content, form.Fields = []fyne.CanvasObject{xwidget.Columns(2, 400, look.Space24, questions, f.outcome)}, f.fields
+	form.Box = xwidget.WideBox(look.Space16)
 	form.Cancel, form.Command, form.Done = "Cancel", f.command, f.saved
 	form.Show(f.desk)
 	if dialog, ok := f.desk.Window().Canvas().Overlays().Top().(*xwidget.Dialog); ok {
@@ -139,7 +135,7 @@ func (f *correctionForm) command() marketplace.Command {
 	c, ready := f.read(true)
 	switch {
 	case f.choice.Value() == "":
-		f.wrong.SetError("Select what is wrong.")
+		f.wrong.SetError("Select what you want to change.")
 	case ready && f.unchanged == c:
 		f.wrong.SetError("You have not changed anything. Enter the new details.")
 	case ready:
@@ -182,34 +178,31 @@ func (f *correctionForm) showOutcome(c marketplace.CorrectBooking, p correction.
 	for _, warning := range p.Cautions {
 		f.outcome.Add(xwidget.NewInsetText(warning))
 	}
-	shares := p.NewShares()
-	readsOut := c.Agreed && shares != nil && !f.changesAlone() && !c.Reinstate
-	if c.Reinstate || readsOut { // a small screen must not cut off a recorded arrival, or the guest's new share
-		for _, note := range p.Notes {
-			f.outcome.Add(paragraph(note))
-		}
-		p.Notes = nil
+	for _, note := range p.Notes {
+		f.outcome.Add(paragraph(note))
 	}
-	if readsOut {
+	f.outcome.Add(beforeAndAfter(p))
+	if shares := p.NewShares(); c.Agreed && shares != nil && !f.changesAlone() && !c.Reinstate {
 		f.outcome.Add(bookcall.Script(notice.Script{Opening: "Say: “" + payment.AmendAgreement + "”", Rows: shares}))
 		f.outcome.Add(f.readOut)
 	}
-	caption := func(text string) fyne.CanvasObject { return xwidget.NewText(xwidget.Caption, text) }
+}
+
+// beforeAndAfter lists what would change, and is hidden if nothing would.
+func beforeAndAfter(p correction.Preview) fyne.CanvasObject {
+	table := xwidget.VBox(0)
 	line := func(label string, before, after fyne.CanvasObject) {
-		f.outcome.Add(xwidget.TopRow(0, rowLabel(label), xwidget.Grow(xwidget.Columns(2, 90, look.Space8, before, after))))
+		table.Add(xwidget.TopRow(0, rowLabel(label), xwidget.Grow(xwidget.Columns(2, 90, look.Space8, before, after))))
 	}
-	f.outcome.Add(xwidget.NewRule())
-	line("", caption("Before"), caption("After"))
+	line("", xwidget.NewText(xwidget.Caption, "Before"), xwidget.NewText(xwidget.Caption, "After"))
 	for _, row := range p.Rows() {
-		after := xwidget.NewText(xwidget.Strong, row.After)
-		if row.After == row.Before {
-			after = xwidget.NewText(xwidget.Muted, "No change")
+		if row.After != row.Before {
+			line(row.Label, xwidget.InColumn("Before", xwidget.NewText(xwidget.Body, row.Before)),
+				xwidget.InColumn("After", xwidget.NewText(xwidget.Strong, row.After)))
 		}
-		line(row.Label, xwidget.InColumn("Before", xwidget.NewText(xwidget.Body, row.Before)), xwidget.InColumn("After", after))
 	}
-	for _, note := range p.Notes {
-		f.outcome.Add(xwidget.NewText(xwidget.Muted, note))
-	}
+	table.Hidden = len(table.Objects) == 1
+	return table
 }
 
 // readCorrections finds out whether the booking has been reinstated, and whether the user can record the host's agreement.

@@ -14,7 +14,7 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// slip is one answer to "What is wrong?".
+// slip is one answer to "What do you want to change?".
 type slip struct {
 	label string
 	build func(*correctionForm) slipPart
@@ -30,16 +30,7 @@ type slipPart struct {
 
 const datesSlip = "The dates"
 
-// otherSlips leaves the dates, which come first, to "Change or extend" while the page has that button.
-func (s *screen) otherSlips() []slip {
-	all := s.slips()
-	if s.can(marketplace.ActPropose) && len(all) > 1 {
-		return all[1:]
-	}
-	return all
-}
-
-// slips returns what this user can correct.
+// slips returns what this user can change or correct.
 func (s *screen) slips() (all []slip) {
 	host, guest := s.sides()
 	offer := func(possible bool, label string, build func(*correctionForm) slipPart) {
@@ -52,8 +43,18 @@ func (s *screen) slips() (all []slip) {
 		notLeft = "It was removed by mistake"
 	}
 	counts := b.State.In(marketplace.StateAccepted, marketplace.StateConfirmed, marketplace.StateArrived) || b.ArrivedOn != b.LeftOn
-	offer(counts || !b.ArrivedOn.IsZero(), datesSlip, (*correctionForm).dates)
-	offer(counts, "The rent", (*correctionForm).rent)
+	proposes := s.can(marketplace.ActPropose)
+	offer(proposes || counts || !b.ArrivedOn.IsZero(), datesSlip, (*correctionForm).dates)
+	if proposes && s.newRentFrom() > cmp.Or(b.ArrivedOn, b.Dates.From) {
+		from := "tonight"
+		if s.newRentFrom() < s.today() {
+			from = "the last night"
+		}
+		offer(true, "The rent, from "+from, (*correctionForm).newRent)
+		offer(true, "The rent, from the start of the stay", (*correctionForm).rent)
+	} else {
+		offer(proposes || counts, "The rent", (*correctionForm).rent)
+	}
 	offer(counts && b.pay.MayChange, "Who pays", (*correctionForm).payer)
 	offer(s.can(marketplace.ActUndoArrived), "The guest has not arrived yet", (*correctionForm).notArrived)
 	offer(s.can(marketplace.ActUndoLeft), notLeft, (*correctionForm).reopen)
@@ -105,12 +106,14 @@ func (f *correctionForm) dates() slipPart {
 	}
 }
 
-func (f *correctionForm) rent() slipPart { return f.rentQuestions("Correct rent", 0) }
+func (f *correctionForm) rent() slipPart { return f.rentQuestions("Weekly rent", 0) }
 
 // newRent starts tonight, so that the nights already slept keep their rent.
 func (f *correctionForm) newRent() slipPart {
-	return f.rentQuestions("New rent", min(f.today(), f.b.Dates.To-1))
+	return f.rentQuestions("New rent", f.newRentFrom())
 }
+
+func (s *screen) newRentFrom() marketplace.Date { return min(s.today(), s.b.Dates.To-1) }
 
 func (f *correctionForm) rentQuestions(label string, notBefore marketplace.Date) slipPart {
 	amount, day := xwidget.NewMoneyField("a week"), xwidget.NewDateField(nil)

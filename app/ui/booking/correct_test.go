@@ -15,16 +15,16 @@ func TestMistakesCanBeUndone(t *testing.T) {
 		slip   string
 		want   marketplace.Command
 	}{
-		{marketplace.ActUndoArrived, "The guest has not arrived yet", marketplace.CorrectBooking{Booking: id(9), NotArrived: true}},
-		{marketplace.ActUndoLeft, "The guest has not left", marketplace.CorrectBooking{Booking: id(9), Reinstate: true}},
-		{marketplace.ActUndoNoShow, "The guest has arrived or is still coming", marketplace.CorrectBooking{Booking: id(9), Reinstate: true}},
+		{marketplace.ActUndoArrived, "The guest has not arrived yet", marketplace.CorrectBooking{Booking: empty.Booking, NotArrived: true}},
+		{marketplace.ActUndoLeft, "The guest has not left", marketplace.CorrectBooking{Booking: empty.Booking, Reinstate: true}},
+		{marketplace.ActUndoNoShow, "The guest has arrived or is still coming", marketplace.CorrectBooking{Booking: empty.Booking, Reinstate: true}},
 	} {
 		f := staying(marketplace.SideGuest)
 		f.detail.Actions = []marketplace.BookingAction{c.action}
 		d, _ := open(t, f)
-		uitest.Press(t, d, "Correct this booking")
-		in[*xwidget.RadioGroup](t, dialog(t, d, "Correct this booking").Content).SetValue(c.slip)
-		say(t, d, "Save correction")
+		uitest.Press(t, d, "Change")
+		in[*xwidget.Select](t, dialog(t, d, "Change this booking").Content).SetValue(c.slip)
+		say(t, d, "Save change")
 		expect.Equal[any](t, last(t, d), c.want)
 	}
 }

@@ -11,10 +11,15 @@ import (
 	"settle.example/settle/app/ui/booking"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/sqlite"
 )
 
 // fake holds one booking and what belongs to it.
 type fake struct {
+	*sqlite.Store
 	detail  marketplace.BookingDetail
 	room    marketplace.RoomDetail
 	letters []marketplace.Letter
@@ -55,6 +60,29 @@ func (f *fake) Organisations(context.Context) ([]marketplace.OrgRow, error) {
 	return []marketplace.OrgRow{{Org: marketplace.Org{Code: "RA2"}, NameText: "Royal Surrey NHS Foundation Trust"}}, nil
 }
 
+// The store's own booking is only a request, so these must not describe it.
+
+func (*fake) Notices(context.Context, marketplace.ID) ([]notice.Notice, error) { return nil, nil }
+
+func (*fake) Plan(context.Context, marketplace.ID) (coming.Plan, error) { return coming.Plan{}, nil }
+
+func (*fake) Conversation(context.Context, marketplace.ID) (notice.Conversation, error) {
+	return notice.Conversation{}, nil
+}
+
+func (f *fake) WhoPays(context.Context, marketplace.ID) (payment.Stay, error) {
+	return payment.Of(marketplace.PaymentFacts{}, &f.detail, nil), nil
+}
+
+// ArrivalDetail has a guest with no other bed.
+func (*fake) ArrivalDetail(context.Context, marketplace.ID) (d marketplace.ArrivalDetail, _ error) {
+	d.BedGap = marketplace.Gap{Kind: marketplace.GapBed, All: true}
+	return d, nil
+}
+
+// withSteps has only the released queries, so its History comes from the booking's Steps.
+type withSteps struct{ booking.Data }
+
 // Photo is a small invented picture.
 func (f *fake) Photo(_ context.Context, id marketplace.BlobID) ([]byte, error) {
 	return uitest.Photo(id)
@@ -81,16 +109,17 @@ const (
 // requested is a request of this person's to a host, five hours old.
 func requested(side marketplace.Side) *fake {
 	b := marketplace.Booking{
-		ID: id(9), State: marketplace.StateRequested, Dates: december, Week: 9600, RequestedAt: at(21, 4, 12),
+		ID: empty.Booking, State: marketplace.StateRequested, Dates: december, Week: 9600, RequestedAt: at(21, 4, 12),
 		Facts: marketplace.BookingFacts{
 			People: []marketplace.ID{id(101)}, Groups: []string{"nurse"}, GuestOrg: "RA2", Site: "RA201",
 			Dates: december, Week: 9600, Deadline: at(24, 4, 12), Lead: id(1),
 		},
 	}
 	f := &fake{
+		Store: empty.Store,
 		detail: marketplace.BookingDetail{
 			BookingRow: marketplace.BookingRow{
-				Booking: id(9), Room: id(50), RoomTitle: "Quiet double room near the hospital", Outcode: "GU2", State: b.State, Dates: december, Week: 9600,
+				Booking: empty.Booking, Room: id(50), RoomTitle: "Quiet double room near the hospital", Outcode: "GU2", State: b.State, Dates: december, Week: 9600,
 				Guest: guest, People: 1, Group: "nurse", GuestOrg: "RA2", HostOrg: "RA2", HostName: host, Deadline: b.Facts.Deadline, Side: side,
 				Arrival: id(101), Photo: marketplace.BlobID{1},
 			},
@@ -173,10 +202,10 @@ func conflict() *fake {
 }
 
 // open shows the page of the fake's booking.
-func open(t *testing.T, f *fake) (*uitest.Desk, fyne.CanvasObject) {
+func open(t *testing.T, f booking.Data) (*uitest.Desk, fyne.CanvasObject) {
 	t.Helper()
 	d := uitest.New(t)
-	d.Put(booking.New(d, f, ui.ToID(ui.PageBooking, id(9))))
+	d.Put(booking.New(d, f, ui.ToID(ui.PageBooking, empty.Booking)))
 	return d, d.Window().Content()
 }
 

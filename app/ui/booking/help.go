@@ -15,8 +15,9 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Who can see the address", Body: "A host’s address, phone number and instructions for getting " +
 			"in are encrypted. Accepting a request shares them with all leads at the guest’s trust and the coordinators. " +
 			"They appear on the booking once it is confirmed."},
-		{Heading: "Changing dates or rent", Body: "Select “Change or extend”. The host and the lead must both agree before " +
-			"the booking changes. If the host has already agreed by phone, their lead can tick the box to say so."},
+		{Heading: "Changing dates or rent", Body: "Select “Change”. The host and the lead must both agree before " +
+			"the booking changes. If the host has already agreed by phone, their lead can tick the box to say so. " +
+			"Use the same button to correct a mistake."},
 		{Heading: "Right to rent", Body: marketplace.RuleText(s.today(), "right_to_rent_when", "right_to_rent_again", "right_to_rent_copy")},
 		{Heading: "Arriving and leaving", Body: "Record when the guest arrived and when they left. " +
 			"Only the nights between these dates are counted in Settle’s figures. You can correct both dates later."},

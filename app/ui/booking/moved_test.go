@@ -20,7 +20,7 @@ func movedAway(t *testing.T, org string, others ...marketplace.BookingRow) *uite
 	}
 	d := uitest.New(t)
 	d.Person.Roles, d.Person.Org = marketplace.RoleLead, org
-	d.Put(booking.New(d, f, ui.ToID(ui.PageBooking, id(9))))
+	d.Put(booking.New(d, f, ui.ToID(ui.PageBooking, empty.Booking)))
 	return d
 }
 

@@ -15,7 +15,7 @@ func TestALeadAtAThirdTrustIsNotToldToAct(t *testing.T) {
 		f.detail.Address, f.detail.Phone, f.detail.DoorNotes = "", "", ""
 		d := uitest.New(t)
 		d.Person.Roles, d.Person.Org = marketplace.RoleLead, "RTP"
-		d.Put(booking.New(d, f, ui.ToID(ui.PageBooking, id(9))))
+		d.Put(booking.New(d, f, ui.ToID(ui.PageBooking, empty.Booking)))
 		uitest.Wants(t, uitest.Unfold(d.Page()), "You cannot see the address", "The host is responsible for this check")
 		uitest.Lacks(t, d.Page(), "will appear", "has not received the address", "Do the right to rent check", "You can record", "Record whether", "Ask them")
 	}
@@ -24,7 +24,7 @@ func TestALeadAtAThirdTrustIsNotToldToAct(t *testing.T) {
 func TestALeadWhoRecordsAnAnswerDidNotAccept(t *testing.T) {
 	f := accepted(marketplace.SideGuest)
 	f.detail.Steps[1].Who, f.detail.RecordedBy = lead, lead
-	_, page := open(t, f)
+	_, page := open(t, withSteps{f})
 	uitest.Wants(t, uitest.Unfold(page), "You recorded that the host accepted by phone or email")
 	uitest.Lacks(t, page, "You accepted")
 

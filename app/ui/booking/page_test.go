@@ -35,7 +35,7 @@ func TestNamesOnlyOpenRecordsForThoseWhoManageThem(t *testing.T) {
 
 func TestARouteOpensTheHostsAnswerOnlyWhileOneIsNeeded(t *testing.T) {
 	for do, title := range map[string]string{"accept": "Accept this guest?", "decline": "Decline this request?"} {
-		d, route := uitest.New(t), ui.ToID(ui.PageBooking, id(9)).Set("do", do)
+		d, route := uitest.New(t), ui.ToID(ui.PageBooking, empty.Booking).Set("do", do)
 		d.Put(booking.New(d, staying(marketplace.SideHost), route))
 		expect.Len(t, d.Dialogs, 0)
 		d.Put(booking.New(d, requested(marketplace.SideHost), route))
@@ -52,7 +52,7 @@ func TestAcceptingShowsTheTermsTheNoteAndWhoGetsTheAddress(t *testing.T) {
 
 func TestOnlyMessagesThatHaveBeenReadAreFolded(t *testing.T) {
 	f, d := staying(marketplace.SideGuest), uitest.New(t)
-	s := booking.New(d, f, ui.ToID(ui.PageBooking, id(9)))
+	s := booking.New(d, f, ui.ToID(ui.PageBooking, empty.Booking))
 	d.Put(s)
 	for i := range 6 {
 		f.letters = append(f.letters, marketplace.Letter{From: host, Text: fmt.Sprint("News ", i)})
@@ -65,7 +65,7 @@ func TestOnlyMessagesThatHaveBeenReadAreFolded(t *testing.T) {
 
 func TestThePageComesBackAfterAFailedReload(t *testing.T) {
 	f, d := staying(marketplace.SideGuest), uitest.New(t)
-	s := booking.New(d, f, ui.ToID(ui.PageBooking, id(9)))
+	s := booking.New(d, f, ui.ToID(ui.PageBooking, empty.Booking))
 	d.Put(s)
 	f.err = marketplace.Errorf(marketplace.Unavailable, "The disk is busy.")
 	s.(ui.Reloader).Reload(marketplace.Change{})
@@ -106,7 +106,7 @@ func (unread) Conversation(context.Context, marketplace.ID) (notice.Conversation
 func TestAnUnreadMessageComesFirst(t *testing.T) {
 	f, d := staying(marketplace.SideGuest), uitest.New(t)
 	f.letters = append(f.letters, marketplace.Letter{From: host, Text: "The boiler has broken"})
-	d.Put(booking.New(d, unread{f}, ui.ToID(ui.PageBooking, id(9))))
+	d.Put(booking.New(d, unread{f}, ui.ToID(ui.PageBooking, empty.Booking)))
 	above, _, _ := strings.Cut(uitest.Said(d.Page()), "£96 a week")
 	expect.Contains(t, above, "The boiler has broken")
 	expect.Lacks(t, above, "parking")

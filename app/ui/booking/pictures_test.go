@@ -23,7 +23,7 @@ func (b beside) Content() fyne.CanvasObject {
 func TestPictures(t *testing.T) {
 	changed := confirmed(marketplace.SideHost, december.From)
 	changed.detail.Fold.Changes = []marketplace.BookingChange{{ID: id(77), Facts: marketplace.ChangeProposed{
-		Booking: id(9), Side: marketplace.SideGuest,
+		Booking: empty.Booking, Side: marketplace.SideGuest,
 		Dates: marketplace.Range{From: december.From + 3, To: december.To + 3}, Week: 9600, Deadline: at(24, 9, 0),
 	}}}
 	changed.actions()
@@ -34,7 +34,7 @@ func TestPictures(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			d := uitest.New(t)
-			uitest.Shot(t, d, name, beside{booking.New(d, f, ui.ToID(ui.PageBooking, id(9)))})
+			uitest.Shot(t, d, name, beside{booking.New(d, f, ui.ToID(ui.PageBooking, empty.Booking))})
 		})
 	}
 }

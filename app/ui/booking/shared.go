@@ -63,7 +63,7 @@ func (s *screen) removeGuest() {
 	d, on := s.dayField("When did they leave?", "", s.b.ArrivedOn, s.today(), s.today())
 	arrived := !s.b.ArrivedOn.IsZero()
 	content := xwidget.VBox(look.Space16, paragraph("The booking will continue for the other guests, with the same dates and rent. "+
-		"Their part of the rent will go up. To change the rent, select “Change or extend” afterwards."), who)
+		"Their part of the rent will go up. To change the rent, select “Change” afterwards."), who)
 	never := xwidget.NewCheckBox("They never stayed here", func(checked bool) {
 		on.Hidden = checked
 		content.Refresh()

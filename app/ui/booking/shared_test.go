@@ -21,13 +21,13 @@ func TestOneGuestCanBeRemovedAndPutBack(t *testing.T) {
 	in[*xwidget.RadioGroup](t, shown.Content).SetValue(id(32).String())
 	say(t, d, "Remove guest")
 	today := marketplace.DateOf(d.Now())
-	expect.Equal[any](t, last(t, d), marketplace.RemoveGuest{Booking: id(9), Arrival: id(32), On: today})
+	expect.Equal[any](t, last(t, d), marketplace.RemoveGuest{Booking: empty.Booking, Arrival: id(32), On: today})
 
 	f.detail.Fold.GuestsLeft = []marketplace.GuestLeft{{Arrival: id(32), On: today}}
 	d, _ = open(t, f)
 	uitest.Press(t, d, "Put a guest back")
 	say(t, d, "Put guest back")
-	expect.Equal[any](t, last(t, d), marketplace.RestoreGuest{Booking: id(9), Arrival: id(32)})
+	expect.Equal[any](t, last(t, d), marketplace.RestoreGuest{Booking: empty.Booking, Arrival: id(32)})
 }
 
 func TestARoomThatNoLongerFitsCanBeKeptOrLeft(t *testing.T) {

@@ -51,13 +51,11 @@ func TestALeadSetsTheDefault(t *testing.T) {
 	expect.Equal(t, d.Done, []m.Command{want})
 }
 
-func TestReplacingALaterDefaultNeedsConfirming(t *testing.T) {
+func TestReplacingALaterDefaultIsWarnedOfBeforeSaving(t *testing.T) {
 	d := uitest.New(t)
 	later := &m.PaymentDefaultSet{From: m.NewDate(2027, 4, 1), Terms: m.PaymentTerms{Payer: m.PayerGuest}}
 	standing.EditPaymentDefault(d, m.PaymentFacts{Org: "RA2", Entries: []*m.Entry{{Fact: later}}})
-	d.Dialogs[0].Verbs[1].Do()
-	expect.Len(t, d.Done, 0)
-	uitest.Wants(t, d.Dialogs[0].Content, "1 April 2027")
+	uitest.Wants(t, d.Dialogs[0].Content, "This will replace your defaults from 1 April 2027")
 	d.Dialogs[0].Verbs[1].Do()
 	expect.Equal(t, d.Done[0].(payment.SetDefault).Terms.Payer, m.PayerTrust) // not April's
 }

@@ -136,11 +136,13 @@ func (m *members) change(r marketplace.MemberRow) {
 	ui.ActForm{
 		Title: nameOf(r), Verb: "Save", Cancel: "Cancel", Toast: nameOf(r) + "’s roles have been saved.",
 		Body: "Changing their roles will not affect the work they have already done.",
-		Content: []fyne.CanvasObject{
-			xwidget.NewField("Organisation", "", org).WithKey("org"), xwidget.NewField("Roles", "", held).WithKey("roles"), atOnce,
-			xwidget.NewText(xwidget.Caption, "Select this if you no longer trust this person. "+
-				"Settle may reject any of their work that has not reached this computer yet."),
-		},
+		Box:  xwidget.WideBox(look.Space16),
+		Content: []fyne.CanvasObject{xwidget.Columns(2, 400, look.Space24,
+			xwidget.NewField("Roles", "", held).WithKey("roles"),
+			xwidget.VBox(look.Space16, xwidget.NewField("Organisation", "", org).WithKey("org"), atOnce,
+				xwidget.NewText(xwidget.Caption, "Select this if you no longer trust this person. "+
+					"Settle may reject any of their work that has not reached this computer yet.")),
+		)},
 		Command: func() marketplace.Command {
 			change = marketplace.ChangeRoles{Person: r.Person.ID, Org: org.Value(), Roles: rolesIn(held), AtOnce: atOnce.Checked}
 			return change

@@ -28,10 +28,12 @@ type termsForm struct {
 	until           *xwidget.DateField
 	fields          map[string]*xwidget.Field // by the name that a refusal gives
 	guestPart, box  *fyne.Container
+	warning         fyne.CanvasObject // follows the fields
 }
 
 func newTermsForm(t marketplace.PaymentTerms, unset string, withUntil bool) *termsForm {
 	f := &termsForm{nights: xwidget.NewNumberField(1, marketplace.MaxPaidNights), until: xwidget.NewDateField(nil)}
+	f.warning = &fyne.Container{Hidden: true}
 	payers := []xwidget.Option{{Value: payGuest, Label: "The guest"}, {Value: payNights, Label: "The trust for a set number of nights, then the guest"}}
 	if withUntil {
 		payers = append(payers, xwidget.Option{Value: payUntil, Label: "The trust until a set date, then the guest"})
@@ -114,7 +116,7 @@ func (f *termsForm) ask(desk ui.Desk, title, name string, field *xwidget.Field, 
 		"you save this change.")
 	ui.ActForm{
 		Title: title, Verb: "Save", Cancel: "Cancel", Toast: "Your changes have been saved.",
-		Content: []fyne.CanvasObject{f.box, field.WithKey(name), advice},
+		Content: []fyne.CanvasObject{f.box, field.WithKey(name), f.warning, advice},
 		Command: func() marketplace.Command {
 			if terms, ok := f.terms(); ok {
 				return command(terms)
@@ -195,16 +197,20 @@ func EditPaymentDefault(desk ui.Desk, facts marketplace.PaymentFacts) {
 	from.SetValue(ui.DayOf(marketplace.DateOf(desk.Now())))
 	field := xwidget.NewField("Applies from", "These payment terms will be the default for anyone whose first night is on "+
 		"or after this date. This includes guests who are already booked.", from)
-	var warned marketplace.Date
-	newTermsForm(terms, "No default", false).ask(desk, "Who usually pays the rent", "from", field, func(t marketplace.PaymentTerms) marketplace.Command {
+	form, replaces := newTermsForm(terms, "No default", false), xwidget.NewLiveText(xwidget.Strong, "")
+	form.warning = replaces
+	from.OnDate = func(time.Time) {
+		later := payment.Replaced(facts, ui.DateIn(from))
+		words := ""
+		if replaces.Hidden = len(later) == 0 || ui.DateIn(from).IsZero(); !replaces.Hidden {
+			words = "This will replace your defaults from " + later[0].Long() + " onwards. To keep them, enter a later date."
+		}
+		replaces.SetContent(words)
+	}
+	from.OnDate(time.Time{})
+	form.ask(desk, "Who usually pays the rent", "from", field, func(t marketplace.PaymentTerms) marketplace.Command {
 		if ui.DateIn(from).IsZero() {
 			field.SetError("Enter a date, like 1 February 2027.")
-			return nil
-		}
-		if later := payment.Replaced(facts, ui.DateIn(from)); len(later) > 0 && warned != ui.DateIn(from) {
-			warned = ui.DateIn(from)
-			field.SetError("This will replace your defaults from " + later[0].Long() + " onwards. Select Save again to " +
-				"continue, or enter a later date.")
 			return nil
 		}
 		return payment.SetDefault{Org: facts.Org, From: ui.DateIn(from), Terms: t}

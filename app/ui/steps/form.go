@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 
+	"fyne.io/fyne/v2"
+
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -111,12 +113,15 @@ func (s *screen) edit(step marketplace.JourneyStep) {
 	title, days := xwidget.NewField("What needs to be done?", step.Why, f.title), xwidget.NewField("Number of days", "", f.days)
 	f.included.Hidden, f.private.Hidden, f.floor.Hidden = base.Floor, base.Floor || base.Private, base.Floor || s.saved.Org != ""
 	f.optional.Hidden = !base.Optional
-	content := xwidget.VBox(look.Space16, title,
-		xwidget.Columns(3, 130, look.Space16, days, xwidget.NewField("Before or after", "", f.side), xwidget.NewField("Counted from", "", f.from)),
-		xwidget.Columns(2, 130, look.Space16, xwidget.NewField("Who is responsible?", "", f.who), xwidget.NewField("Phase", "", f.phase)),
-		xwidget.Flow(look.Space16, f.included, f.optional, f.private, f.floor))
-	if !base.Floor {
-		content.Objects = append(content.Objects, xwidget.NewField("When does this step apply?", "", f.condition), xwidget.NewField("Which staff groups is it for?", "Leave all the boxes unticked to include all staff.", f.groups))
+	condition := xwidget.NewField("When does this step apply?", "", f.condition)
+	groups := xwidget.NewField("Which staff groups is it for?", "Leave all the boxes unticked to include all staff.", f.groups)
+	condition.Hidden, groups.Hidden = base.Floor, base.Floor
+	content := xwidget.WideBox(look.Space8)
+	content.Objects = []fyne.CanvasObject{
+		title,
+		xwidget.Columns(3, 130, look.Space16, days, xwidget.NewField("Before or after", "", f.side), xwidget.NewField("Counted from", "", f.from),
+			xwidget.NewField("Who is responsible?", "", f.who), xwidget.NewField("Phase", "", f.phase), condition),
+		xwidget.Flow(look.Space16, f.included, f.optional, f.private, f.floor), groups,
 	}
 	s.desk.Dialog("Step details", content, ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: "Apply change", Kind: xwidget.Primary, Do: func() bool {
 		step, err := f.read()

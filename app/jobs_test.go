@@ -1,0 +1,212 @@
+//go:build trials
+
+package app
+
+import (
+	"strings"
+	"testing"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/storetest"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/safety"
+)
+
+// workingDesk saves on the user's computer, and then shares.
+func (h *hosting) workingDesk(user *storetest.Computer) tour {
+	h.world.Share()
+	desk := h.deskOf(user)
+	desk.Do = func(c m.Command) (m.Receipt, error) {
+		defer h.world.Share()
+		return user.Do(h.t.Context(), c)
+	}
+	return desk
+}
+
+// pressAndFollow opens the page that a button leads to.
+func (d tour) pressAndFollow(t *testing.T, button string) fyne.CanvasObject {
+	t.Helper()
+	uitest.Press(t, d.Desk, button)
+	return d.open(d.Routes[len(d.Routes)-1])
+}
+
+func fieldCalled(o fyne.CanvasObject, label string) *xwidget.Field {
+	return uitest.Find(o, func(f *xwidget.Field) bool { return strings.HasPrefix(f.Label, label) })
+}
+
+func choose(list *xwidget.Select, label string) {
+	for _, o := range list.Options {
+		if o.Label == label {
+			list.SetValue(o.Value)
+			list.OnChanged(o)
+		}
+	}
+}
+
+func TestAnyLeadTakesDownANewHostAndRoom(t *testing.T) {
+	h := newHosting(t, buildSettlectl(t))
+	lea := h.workingDesk(h.lea)
+	lea.open(ui.To(ui.PageHome))
+	form := lea.pressAndFollow(t, "Add a room")
+	uitest.Wants(t, form, "A new host", "Your coordinator, Lea Lead, will get a task")
+	uitest.Lacks(t, form, "Approve this host")
+	takeDown := func(name string) {
+		for label, text := range map[string]string{
+			"Host’s full name": name, "Phone": "07700 900321", "Address": "9 Invented Lane", "Postcode": "GU2 7XX",
+			"Weekly rent": "100", "Adults": "1", "Children": "0",
+		} {
+			fieldCalled(form, label).Control.(interface{ SetText(string) }).SetText(text)
+		}
+		fieldCalled(form, "Postcode").Control.(*xwidget.TextField).OnChanged("GU2 7XX")
+		uitest.Press(t, lea.Desk, "Save host and room")
+	}
+	takeDown("Nora Field")
+	uitest.Wants(t, form, "Nora Field is already in Settle")
+	takeDown("Hazel Trent")
+	expect.Len(t, lea.Routes, 2, uitest.Said(form))
+	room := lea.Routes[1].ID
+	uitest.Wants(t, lea.open(lea.Routes[1]), "Hazel Trent", "07700 900321", "a draft until a coordinator adds its host")
+	_, err := h.lea.Do(t.Context(), m.MoveRoom{Room: room, To: m.RoomLive})
+	expect.Contains(t, m.Sentence(err), "until its host has been added")
+	uitest.Lacks(t, h.workingDesk(h.otto).open(ui.ToID(ui.PageRoom, room)), "Hazel", "900321", "Invented Lane")
+
+	cora := h.workingDesk(h.cora)
+	uitest.Wants(t, cora.open(ui.To(ui.PageHome).Set("tasks", "all")), "Add Hazel Trent as a host", "07700 900321")
+	uitest.Press(t, cora.Desk, "Add host")
+	d, err := h.lea.RoomDetail(t.Context(), room)
+	expect.NoError(t, err)
+	expect.Equal(t, []any{d.State, d.HostName, d.OwnerDetails.Phone, d.Address}, []any{m.RoomLive, "Hazel Trent", "07700 900321", "9 Invented Lane, GU2 7XX"})
+
+	choose(fieldCalled(lea.open(ui.AddRoom()), "Whose room").Control.(*xwidget.Select), "My own")
+	expect.Equal(t, lea.Routes[len(lea.Routes)-1], ui.OfferOwnRoom())
+}
+
+func TestEachPhoneButtonOpensItsOwnCall(t *testing.T) {
+	p := newPlacing(t, buildSettlectl(t))
+	p.imports("arrivals", "Name,Role,Arrival date,Time,Nights\nBea Next,Nurse,2037-03-05,10:00,7\n")
+	bea := firstOf[m.ArrivalRow](t)(p.store.Arrivals(t.Context(), m.ArrivalFilter{Text: "Bea"})).Arrival
+	p.do(m.RequestBooking{Room: p.second, Arrivals: []m.ID{bea}, Dates: m.Range{From: placingNights.From - 5, To: placingNights.From + 2}})
+	p.bookFirst()
+	desk := (&hosting{placing: p, world: storetest.World{T: t, Now: placingNow}}).workingDesk(&storetest.Computer{Store: p.store})
+	callee := func(page fyne.CanvasObject) string {
+		if name := uitest.Find(page, func(x *xwidget.Text) bool { return x.Style == xwidget.Heading }); name != nil {
+			return name.Content
+		}
+		return ""
+	}
+	tellHana := func() {
+		all, err := p.store.Notices(t.Context(), p.booking)
+		expect.NoError(t, err)
+		for _, n := range notice.CallSheet(all) {
+			p.do(n.Told(m.InstantOf(placingNow)))
+		}
+	}
+	tellHana()
+	guest := ui.ToID(ui.PageArrival, p.guest)
+	desk.open(guest)
+	uitest.Press(t, desk.Desk, "Close arrival")
+	desk.Dialogs[0].Verbs[1].Do()
+	uitest.Wants(t, desk.open(guest), "Tell Hana Host that the plans have changed")
+	expect.Equal(t, callee(desk.pressAndFollow(t, "Email Hana")), "Hana Host")
+	for button, name := range map[string]string{"Email Hana": "Hana Host", "Email Nora": "Nora Field"} {
+		desk.open(ui.To(ui.PageHome).Set("tasks", "all"))
+		expect.Equal(t, callee(desk.pressAndFollow(t, button)), name)
+	}
+
+	tellHana()
+	requests := desk.open(ui.CallAbout(p.booking))
+	uitest.Wants(t, requests, "Nora Field")
+	expect.Equal(t, callee(requests), "", "the call has been made")
+	uitest.Lacks(t, desk.open(guest), "Tell Hana")
+}
+
+func TestTheGuestsPageStartsWithHerStay(t *testing.T) {
+	h := newHosting(t, buildSettlectl(t))
+	page := func(user *storetest.Computer) fyne.CanvasObject {
+		return h.workingDesk(user).open(ui.ToID(ui.PageArrival, h.guest))
+	}
+	hasChange := func() bool { return uitest.Button(page(h.lea), "Change") != nil }
+	pastoral := h.join(m.InvitePerson{Name: "Pia Care", Org: "RA2", Roles: m.RoleVolunteer})
+	h.world.Do(h.cora, m.NameTeam{Arrival: h.guest, Role: m.TeamPastoral, Person: pastoral.Person})
+	h.world.Do(h.cora, payment.SetDefault{Org: "RA2", From: m.DateOf(placingNow), Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 2}})
+	uitest.Wants(t, page(h.lea), "Next stay is with Hana Host from Tuesday 10 March", "1 Test Lane", "Tuesday 17 March", "£100 a week", "£71.43")
+	uitest.Wants(t, page(pastoral), "Ada Guest")
+	for _, other := range []*storetest.Computer{h.otto, pastoral} {
+		uitest.Lacks(t, page(other), "Test Lane", "£100 a week", "Next stay")
+	}
+
+	h.world.Now = placingNow.AddDate(0, 0, 10)
+	tonight := m.DateOf(h.world.Now)
+	uitest.Wants(t, page(h.lea), "Booked with Hana Host from Tuesday 10 March", "Nobody has recorded that they moved in")
+	h.world.Do(h.lea, m.MarkArrived{Booking: h.booking, On: placingNights.From})
+	uitest.Wants(t, page(h.lea), "Staying with Hana Host for 5 more nights")
+	expect.Equal(t, hasChange(), true)
+
+	h.world.Do(h.cora, safety.StopPlacements{Subject: h.first})
+	uitest.Wants(t, page(h.lea), "needs another room")
+	uitest.Lacks(t, page(h.lea), "Test Lane", "Staying with")
+	h.world.Do(h.lea, m.Arrange{Arrival: h.guest, Gap: m.GapBed, Nights: m.Range{From: tonight, To: tonight + 3}, Address: "Mill Hotel"})
+	uitest.Wants(t, page(h.lea), "Staying in a bed arranged outside Settle", "Sunday 15 March")
+	expect.Equal(t, hasChange(), false)
+	uitest.Lacks(t, page(h.hana), "Mill Hotel", "outside Settle")
+}
+
+func TestChangeShowsWhatItsSaveAgreesTo(t *testing.T) {
+	p := newPlacing(t, buildSettlectl(t))
+	p.do(payment.SetDefault{Org: "RA2", From: m.DateOf(placingNow), Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 2}})
+	p.bookFirst()
+	p.reopenOn(placingNights.From + 10)
+	open := func() *xwidget.Dialog {
+		p.open(ui.ToID(ui.PageBooking, p.booking), fyne.NewSize(1366, 768))
+		p.press("Change")
+		p.idle()
+		return p.window.Canvas().Overlays().Top().(*xwidget.Dialog)
+	}
+	wantInView := func(dialog *xwidget.Dialog, words ...string) {
+		t.Helper()
+		p.idle()
+		dialog.Refresh()
+		uitest.Wants(t, dialog, words...)
+		uitest.Lacks(t, dialog, "No change")
+		for _, scroll := range uitest.All[*xwidget.Scroll](dialog) {
+			scroll.ScrollToBottom()
+			expect.Equal(t, scroll.Offset(), 0, words)
+		}
+	}
+	extend := func(dialog *xwidget.Dialog) {
+		uitest.All[*xwidget.DateRangeField](dialog)[0].SetValue(placingNights.From.Time(), (placingNights.To + 7).Time())
+		uitest.All[*xwidget.CheckBox](dialog)[0].Tapped(nil)
+	}
+	dialog := open()
+	extend(dialog)
+	wantInView(dialog, "move in", "I have read this to the host")
+	p.press("Cancel")
+	xwidget.CloseOverlays(p.window.Canvas())
+
+	p.do(m.MarkArrived{Booking: p.booking, On: placingNights.From})
+	dialog = open()
+	what := uitest.All[*xwidget.Select](dialog)[0]
+	for label, from := range map[string]m.Date{"The rent, from tonight": placingNights.From + 10, "The rent, from the start of the stay": placingNights.From} {
+		choose(what, label)
+		expect.Equal(t, ui.DateIn(fieldCalled(dialog, "From the night").Control.(*xwidget.DateField)), from, label)
+	}
+	choose(what, "Who pays")
+	choose(fieldCalled(dialog, "Who pays the rent").Control.(*xwidget.Select), "The trust for the whole stay")
+	wantInView(dialog, "refund", "Trust pays", "£400.00")
+}
+
+func TestALeadsNightsStartWithHerOwnTrust(t *testing.T) {
+	h := newHosting(t, buildSettlectl(t))
+	for user, own := range map[*storetest.Computer]bool{h.otto: true, h.cora: false} {
+		shown := uitest.Painted(h.workingDesk(user).open(ui.To(ui.PageNights)))
+		expect.Equal(t, strings.Contains(shown, "Guests from all"), !own, shown)
+		expect.Contains(t, shown, "Guests from")
+	}
+}

@@ -362,6 +362,8 @@ func (s *screen) Help() []ui.HelpSection {
 			" Do not include nationality, passport or visa details in a note."},
 	}
 	return rolehelp.For(s.desk, everyone, []ui.HelpSection{
+		{Heading: "Where they are staying", Body: "The page starts with their current stay, or else their next one. " +
+			"Select “Change” for new dates or rent. A room that is not available is never shown here."},
 		{Heading: "When plans change", Body: "The flight, bed or pickup may change after you have sent the pack or briefed " +
 			"the manager. If so, that step reopens and shows what has changed."},
 		{Heading: "If someone asks about their data", Body: "Select “More”, then “Save a copy of their data” to create a file of the details " +

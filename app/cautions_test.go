@@ -178,7 +178,7 @@ var (
 			return p.settlectl("book", "change", p.booking.String(), "--leave", laterNights.To.String())
 		},
 		"task": func(p *placing) string {
-			return p.clicks(ui.ToID(ui.PageArrival, p.guest), "Propose new dates", "They said yes")
+			return p.clicks(ui.ToID(ui.PageArrival, p.guest), "Email Hana", "They said yes")
 		},
 		"booking page": func(p *placing) string {
 			p.open(ui.ToID(ui.PageBooking, p.booking), fyne.NewSize(1280, 800))

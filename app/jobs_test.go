@@ -30,6 +30,11 @@ func (h *hosting) workingDesk(user *storetest.Computer) tour {
 	return desk
 }
 
+func (p *placing) ownDesk() tour {
+	alone := &hosting{placing: p, world: storetest.World{T: p.t, Now: placingNow}}
+	return alone.workingDesk(&storetest.Computer{Store: p.store})
+}
+
 // pressAndFollow opens the page that a button leads to.
 func (d tour) pressAndFollow(t *testing.T, button string) fyne.CanvasObject {
 	t.Helper()
@@ -55,7 +60,7 @@ func TestAnyLeadTakesDownANewHostAndRoom(t *testing.T) {
 	lea := h.workingDesk(h.lea)
 	lea.open(ui.To(ui.PageHome))
 	form := lea.pressAndFollow(t, "Add a room")
-	uitest.Wants(t, form, "A new host", "Your coordinator, Lea Lead, will get a task")
+	uitest.Wants(t, form, "A new host", "Your coordinator, Lea Lead, must add this host")
 	uitest.Lacks(t, form, "Approve this host")
 	takeDown := func(name string) {
 		for label, text := range map[string]string{
@@ -73,6 +78,9 @@ func TestAnyLeadTakesDownANewHostAndRoom(t *testing.T) {
 	expect.Len(t, lea.Routes, 2, uitest.Said(form))
 	room := lea.Routes[1].ID
 	uitest.Wants(t, lea.open(lea.Routes[1]), "Hazel Trent", "07700 900321", "a draft until a coordinator adds its host")
+	tasks := lea.open(ui.To(ui.PageHome).Set("tasks", "all"))
+	uitest.Wants(t, tasks, "Hazel Trent is waiting for a coordinator")
+	uitest.Lacks(t, tasks, "Publish the room")
 	_, err := h.lea.Do(t.Context(), m.MoveRoom{Room: room, To: m.RoomLive})
 	expect.Contains(t, m.Sentence(err), "until its host has been added")
 	uitest.Lacks(t, h.workingDesk(h.otto).open(ui.ToID(ui.PageRoom, room)), "Hazel", "900321", "Invented Lane")
@@ -94,7 +102,7 @@ func TestEachPhoneButtonOpensItsOwnCall(t *testing.T) {
 	bea := firstOf[m.ArrivalRow](t)(p.store.Arrivals(t.Context(), m.ArrivalFilter{Text: "Bea"})).Arrival
 	p.do(m.RequestBooking{Room: p.second, Arrivals: []m.ID{bea}, Dates: m.Range{From: placingNights.From - 5, To: placingNights.From + 2}})
 	p.bookFirst()
-	desk := (&hosting{placing: p, world: storetest.World{T: t, Now: placingNow}}).workingDesk(&storetest.Computer{Store: p.store})
+	desk := p.ownDesk()
 	callee := func(page fyne.CanvasObject) string {
 		if name := uitest.Find(page, func(x *xwidget.Text) bool { return x.Style == xwidget.Heading }); name != nil {
 			return name.Content
@@ -158,6 +166,19 @@ func TestTheGuestsPageStartsWithHerStay(t *testing.T) {
 	uitest.Lacks(t, page(h.hana), "Mill Hotel", "outside Settle")
 }
 
+func TestACallThatWasPutOffHasOneButton(t *testing.T) {
+	p := newPlacing(t, buildSettlectl(t))
+	p.bookFirst()
+	p.lands(placingNights.From + 7)
+	page := p.ownDesk().open(ui.ToID(ui.PageArrival, p.guest))
+	var buttons []string
+	for _, b := range uitest.All[*xwidget.Button](uitest.All[*xwidget.Card](page)[0]) {
+		buttons = append(buttons, b.Text)
+	}
+	expect.Equal(t, buttons, []string{"Email Hana", "Enter dates"}) // the room's safety checks
+	uitest.Wants(t, page, "Next stay is with Hana Host from Tuesday 17 March")
+}
+
 func TestChangeShowsWhatItsSaveAgreesTo(t *testing.T) {
 	p := newPlacing(t, buildSettlectl(t))
 	p.do(payment.SetDefault{Org: "RA2", From: m.DateOf(placingNow), Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 2}})
@@ -209,4 +230,14 @@ func TestALeadsNightsStartWithHerOwnTrust(t *testing.T) {
 		expect.Equal(t, strings.Contains(shown, "Guests from all"), !own, shown)
 		expect.Contains(t, shown, "Guests from")
 	}
+}
+
+func TestARoomsPagesLinkToEachOtherForWhoeverManagesIt(t *testing.T) {
+	h := newHosting(t, buildSettlectl(t))
+	lea, listing := h.workingDesk(h.lea), ui.ToID(ui.PageRoom, h.first)
+	lea.open(listing)
+	uitest.Wants(t, lea.pressAndFollow(t, "Calendar and rent"), "Save rent", "All our rooms")
+	uitest.Press(t, lea.Desk, "View listing")
+	expect.Equal(t, lea.Routes[1], listing)
+	uitest.Lacks(t, h.workingDesk(h.otto).open(listing), "Calendar and rent")
 }

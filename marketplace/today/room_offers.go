@@ -96,6 +96,9 @@ func (r *reader) findRentsToAgree() {
 		if row.Clearance.Stopped {
 			continue
 		}
+		if room, err := r.View().Room(row.Room); err == nil && room.WaitsForHost() { // see findAwaitedHosts
+			continue
+		}
 		r.add(task{kind: taskAgreeRent, about: row.Room}, func() text {
 			host := cmp.Or(row.HostName, row.ListedHost, "the host")
 			if row.Week > 0 { // it was saved with the draft, or by an earlier version

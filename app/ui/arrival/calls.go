@@ -43,6 +43,16 @@ func readCalls(ctx context.Context, data Data, d *marketplace.ArrivalDetail) (ca
 	return calls, nil
 }
 
+// hostCall returns the call to the host who is waiting for the guest, or nil.
+func (s *screen) hostCall() *notice.Notice {
+	for i := range s.calls {
+		if s.calls[i].ID == s.firstBooking() {
+			return &s.calls[i]
+		}
+	}
+	return nil
+}
+
 // callBanners offers the calls that closing the arrival has caused, until they are made.
 func (s *screen) callBanners() (banners []fyne.CanvasObject) {
 	if !s.detail.Closed {

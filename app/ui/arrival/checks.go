@@ -81,10 +81,8 @@ func (s *screen) addCheck(n *need, words string, f fix) {
 func (s *screen) fixFor(code string) fix {
 	switch code {
 	case "host_not_told":
-		for _, n := range s.calls {
-			if !n.Room.IsZero() {
-				return fix{n.ContactLabel(), func() { ui.OpenCall(s.desk, n.ID) }}
-			}
+		if n := s.hostCall(); n != nil {
+			return fix{n.ContactLabel(), func() { ui.OpenCall(s.desk, n.ID) }}
 		}
 		tell := s.opens("Tell the host", ui.HostsAnswers().Set("text", s.detail.Name).Set("then", "back"))
 		return fix{tell.label, func() { ui.CallAboutDates(s.desk, s.firstBooking(), tell.do) }}

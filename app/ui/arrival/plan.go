@@ -40,6 +40,9 @@ func (s *screen) addTasks(n *need, neverArranged bool) {
 		if t.Kind == marketplace.TaskPlaceArrival && s.awaitsFirstHost() {
 			t.Title = "" // it would only repeat the landing and the tag
 		}
+		if slices.Contains(s.travel.Codes(), "host_not_told") && s.hostCall() != nil && slices.ContainsFunc(ways, proposesDates) {
+			ways, t.Detail, n.searches = nil, "", true // the call to the host has them all
+		}
 		buttons := ui.WayButtons(s.desk, ways)
 		for i, w := range ways {
 			if _, opensThisPage := w.Do.(marketplace.ChangeArrival); opensThisPage {
@@ -74,12 +77,18 @@ func isSearch(w marketplace.Way) bool {
 	return false
 }
 
+func proposesDates(w marketplace.Way) bool {
+	_, ok := w.Do.(marketplace.ProposeChange)
+	return ok
+}
+
 func task(t marketplace.Task, buttons []fyne.CanvasObject) fyne.CanvasObject {
 	title := xwidget.NewText(xwidget.Strong, t.Title)
-	title.Hidden = t.Title == ""
+	detail := xwidget.NewText(xwidget.Muted, t.Detail)
+	title.Hidden, detail.Hidden = t.Title == "", t.Detail == ""
 	return xwidget.VBox(look.Space4,
 		title,
-		xwidget.NewText(xwidget.Muted, t.Detail),
+		detail,
 		ui.TaskWhy(t),
 		xwidget.Flow(look.Space8, buttons...))
 }

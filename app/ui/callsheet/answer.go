@@ -233,6 +233,12 @@ func (s *screen) moveOn() {
 	if r := s.current(); r == nil || slices.ContainsFunc(r.items, func(it *item) bool { return it.needsCall() || it.canAnswer() }) {
 		return
 	}
+	if r := s.current(); r.key == s.callee { // the user only came for this call
+		if !slices.ContainsFunc(r.items, isOpen) && len(s.held) == 0 { // leaving would take away Undo
+			ui.Finished(s.desk)
+		}
+		return
+	}
 	for i := s.grid.Current() + 1; i < len(s.rows); i++ {
 		if slices.ContainsFunc(s.rows[i].items, isOpen) {
 			s.grid.Select(i)

@@ -30,6 +30,7 @@ type screen struct {
 	filter filter
 
 	asked    marketplace.ID // the booking or pairing whose call the route opens
+	callee   contactKey     // who that call is to
 	unchosen bool           // that call has gone, so nobody is selected until the user chooses
 
 	items    []*item          // as they are stored
@@ -175,7 +176,13 @@ func (s *screen) Reload(c marketplace.Change) {
 }
 
 // Shown implements [ui.Shower].
-func (s *screen) Shown() { s.focusList() }
+func (s *screen) Shown() {
+	if s.unchosen { // the list would select its first row
+		s.FocusSearch()
+		return
+	}
+	s.focusList()
+}
 
 // Closed implements [ui.Closer].
 func (s *screen) Closed() {
@@ -250,7 +257,7 @@ func (s *screen) load() {
 		default:
 			s.items, s.loaded = items, true
 			if s.show(); isFirst && xwidget.FocusIsFree(s.desk.Window().Canvas()) && s.page.Size().Width > 0 {
-				s.focusList()
+				s.Shown()
 			}
 			s.checkPacks()
 			s.checkReadyPacks()
@@ -310,7 +317,7 @@ func (s *screen) takeAsked(items []*item) *item {
 		s.desk.Toast("That call is no longer needed.", nil)
 		return nil
 	}
-	s.filter.status = filter{}.tab(found).status
+	s.filter.status, s.callee = filter{}.tab(found).status, found[0].key
 	return found[0]
 }
 

@@ -123,6 +123,23 @@ var page = ui.To(ui.PageCallSheet)
 
 func accept(id byte) m.Command { return m.AcceptBooking{Booking: m.ID{id}, Via: m.ViaPhone} }
 
+func TestACallFromHomeNeverMovesOnToSomeoneElse(t *testing.T) {
+	o := newOffice(t)
+	o.request(1, "Ann Lee", 20)
+	nora := o.request(2, "Nora Field", 30).ID
+	o.request(3, "Cy Other", 40)
+	o.show(ui.CallAbout(nora))
+	o.keys("a")
+	expect.Equal(t, o.grid().Current(), 1)
+	o.wait()
+	expect.Equal(t, o.Done, []m.Command{accept(2)})
+
+	o.show(ui.CallAbout(m.ID{99}))
+	o.reload()
+	expect.Equal(t, o.grid().Current(), -1)
+	uitest.Lacks(t, o.Page(), "They said yes")
+}
+
 func TestEachPersonIsOneRowAndIsAnsweredByKeyboard(t *testing.T) {
 	o := newOffice(t)
 	o.request(1, "Ann Lee", 30)

@@ -45,7 +45,7 @@ func newHostStep(s *screen) *hostStep {
 	h.fWhose, h.fOrg = xwidget.NewField("Whose room is it?", "", h.whose), xwidget.NewField("Organisation", "", h.org)
 	h.fName = xwidget.NewField("Host’s full name", "", h.name)
 	if !s.mayAddHost() {
-		h.fName.Hint = s.whoAddsHosts() + " will get a task to add this host. The room is a draft until then."
+		h.fName.Hint = s.whoAddsHosts() + " must add this host before the room is listed."
 	}
 	h.fPhone, h.fEmail = xwidget.NewField("Phone", "Booked guests get this", h.phone), xwidget.NewField("Email", "Guests cannot see this", h.email)
 	h.fChecked = xwidget.NewField("Approve this host", "Settle only proposes the room after their "+s.checks.Words()+

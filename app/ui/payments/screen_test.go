@@ -60,6 +60,13 @@ func TestReplacingALaterDefaultIsWarnedOfBeforeSaving(t *testing.T) {
 	expect.Equal(t, d.Done[0].(payment.SetDefault).Terms.Payer, m.PayerTrust) // not April's
 }
 
+func TestARowGivesTheNightsThatItPaysForAndTheirRent(t *testing.T) {
+	d := uitest.New(t)
+	usual := &m.PaymentDefaultSet{From: nights.From, Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 8}}
+	d.Put(payments.New(d, fake{[]*m.Entry{{Fact: usual}}}, ui.To(ui.PagePayments).Set("month", "2026-11")))
+	expect.Equal(t, uitest.All[*xwidget.Grid](d.Page())[0].Cells(0)[2].Text, "2 to 9 November, £100 a week")
+}
+
 func TestAMonthIsExported(t *testing.T) {
 	d := uitest.New(t)
 	d.Pick = filepath.Join(t.TempDir(), "owed.csv")

@@ -118,9 +118,9 @@ func (s *screen) edit(step marketplace.JourneyStep) {
 	condition.Hidden, groups.Hidden = base.Floor, base.Floor
 	content := xwidget.WideBox(look.Space8)
 	content.Objects = []fyne.CanvasObject{
-		title,
-		xwidget.Columns(3, 130, look.Space16, days, xwidget.NewField("Before or after", "", f.side), xwidget.NewField("Counted from", "", f.from),
-			xwidget.NewField("Who is responsible?", "", f.who), xwidget.NewField("Phase", "", f.phase), condition),
+		xwidget.Columns(2, 300, look.Space16, title, condition),
+		xwidget.Columns(5, 130, look.Space16, days, xwidget.NewField("Before or after", "", f.side), xwidget.NewField("Counted from", "", f.from),
+			xwidget.NewField("Who is responsible?", "", f.who), xwidget.NewField("Phase", "", f.phase)),
 		xwidget.Flow(look.Space16, f.included, f.optional, f.private, f.floor), groups,
 	}
 	s.desk.Dialog("Step details", content, ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: "Apply change", Kind: xwidget.Primary, Do: func() bool {

@@ -258,6 +258,7 @@ func TestAnIncidentIsRecordedAboutAnArrival(t *testing.T) {
 	say(d)
 	at[*xwidget.Select](t, d, "Type of problem").SetValue("money")
 	at[*xwidget.TextField](t, d, "What happened?").SetText("The rent is late.")
+	find[*xwidget.RadioGroup](t, lastDialog(d).Content).SetValue("no") // whether she is at risk
 	say(d)
 	x, err := safety.IncidentByID(w.lead.View(), d.Routes[0].ID)
 	expect.NoError(t, err)

@@ -255,7 +255,7 @@ func (p *planner) decideEach(m Message, s subject, references []string) (items [
 	}
 	for _, q := range asked {
 		it := p.decide(m, s, q, sent.String())
-		it.task.bookings = bookings
+		it.task.bookings = &bookings
 		items = append(items, it)
 	}
 	return items

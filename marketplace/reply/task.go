@@ -20,8 +20,8 @@ const onHome = "This email is a task on Home until someone marks it as done."
 
 // task keeps an undecided email in front of the leads, as a reminder on its sender's record.
 type task struct {
-	sender      marketplace.ID   // zero if the email needs no task
-	bookings    []marketplace.ID // all that the email refers to
+	sender      marketplace.ID    // zero if the email needs no task
+	bookings    *[]marketplace.ID // all that the email refers to. A slice would stop programs from comparing an [Item]
 	advice      string
 	add, finish marketplace.Command
 	status      string
@@ -88,8 +88,8 @@ func (it *Item) reminder(v marketplace.View, email diary.Email) (_ diary.Add, er
 	} else {
 		email.Pairing = q.about
 	}
-	if len(it.task.bookings) > 1 || !q.booking {
-		email.Bookings = it.task.bookings
+	if all := it.task.bookings; all != nil && (len(*all) > 1 || !q.booking) {
+		email.Bookings = *all
 	}
 	var contact marketplace.ContactDetails
 	if v.System().Persons[it.task.sender] != nil {

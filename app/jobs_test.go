@@ -16,6 +16,7 @@ import (
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/roomoffer"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -240,4 +241,18 @@ func TestARoomsPagesLinkToEachOtherForWhoeverManagesIt(t *testing.T) {
 	uitest.Press(t, lea.Desk, "View listing")
 	expect.Equal(t, lea.Routes[1], listing)
 	uitest.Lacks(t, h.workingDesk(h.otto).open(listing), "Calendar and rent")
+}
+
+func TestAHostIsAskedToReturnTheDepositOnceTheStayHasEnded(t *testing.T) {
+	h := newHosting(t, buildSettlectl(t))
+	const words = "£150 deposit, please return it"
+	page := func() fyne.CanvasObject { return h.workingDesk(h.hana).open(ui.ToID(ui.PageBooking, h.booking)) }
+	h.world.Share()
+	h.world.Do(h.hana, roomoffer.Claim{Room: h.first})
+	h.world.Do(h.cora, payment.Set{Booking: h.booking, Deposit: 150_00})
+	h.world.Now = placingNow.AddDate(0, 0, 12)
+	h.world.Do(h.cora, m.MarkArrived{Booking: h.booking, On: placingNights.From})
+	uitest.Lacks(t, page(), words)
+	h.world.Do(h.cora, m.MarkLeft{Booking: h.booking})
+	uitest.Wants(t, page(), "no longer held. If you have the "+words)
 }

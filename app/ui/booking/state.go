@@ -223,8 +223,16 @@ func (s *screen) next() string {
 		c := s.conflict()
 		return c.Happened() + " " + c.Got()
 	default:
-		return s.ended()
+		return strings.TrimSpace(s.ended() + " " + s.depositBack())
 	}
+}
+
+// depositBack is for a host who uses Settle, and so gets no email when a booking ends.
+func (s *screen) depositBack() string {
+	if !s.isHost() || s.b.Fold.ConfirmedAt.IsZero() {
+		return ""
+	}
+	return s.stay().DepositOnEnding(&s.b.BookingDetail)
 }
 
 // nextOfStay asks for an arrival or departure that is overdue.

@@ -37,6 +37,16 @@ func TestAListOfRoomsCorrectsContactDetails(t *testing.T) {
 	expect.Equal(t, details(), "fay@exmaple.org 07700 900109")
 }
 
+func TestAMistypedMobileNumberIsPointedOut(t *testing.T) {
+	for phone, isMistyped := range map[string]bool{
+		"07700 90030": true, "07700 9OO101": true, "07700 9003011": true,
+		"07700 900301": false, "07700-900-301 evenings": false, "07700 900301 or 01632 960101": false, "01632 96010": false,
+	} {
+		said := withMisspeltHosts(t).bring("hosts", "hosts.csv", strings.Replace(misspelt, "07700 900109", phone, 1))
+		expect.Equal(t, strings.Contains(said, "The mobile number “"+phone), isMistyped, phone)
+	}
+}
+
 func TestAListOfRoomsKeepsABetterPhoneNumber(t *testing.T) {
 	w := withMisspeltHosts(t)
 	w.do(m.SetContact{Person: w.member("Fay Green"), Phone: new("07700 900777")})

@@ -98,7 +98,7 @@ func (p *planner) aboutSupportRequest(m Message, s subject) (Item, error) {
 
 // answerTo returns what the sender typed after a prompt.
 func (it *Item) answerTo(prompt string) string {
-	for line := range strings.Lines(it.lines) {
+	for line := range strings.Lines(replylink.OneQuestionALine(it.lines)) {
 		if answer, found := strings.CutPrefix(line, prompt); found {
 			return oneLine(answer, marketplace.MaxName)
 		}

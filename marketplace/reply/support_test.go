@@ -36,6 +36,12 @@ func TestSavingRepliesAddsNoColleague(t *testing.T) {
 	expect.Len(t, o.colleagues(), 0)
 }
 
+func TestASupportRequestMayHaveItsLinesJoined(t *testing.T) {
+	body := "My full name: Meena Rao My job and where I work: Nurse, Ward 4 My phone number: 07700 900321"
+	who := newOffice(t).save(supportEmail("meena@example.org", wantsMentor, body)).Items[0].Support.Details.Personal
+	expect.Equal(t, []string{who.Given, who.Family, who.Phone}, []string{"Meena", "Rao", "07700 900321"})
+}
+
 func TestASupportRequestOnlyUsesAnOpenRecordWithItsAddress(t *testing.T) {
 	o := newOffice(t)
 	remi, noAddress := o.addColleague("Remi", "remi@example.org"), o.addColleague("Ife", "")

@@ -1,6 +1,10 @@
 package replylink
 
-import "settle.example/settle/marketplace"
+import (
+	"strings"
+
+	"settle.example/settle/marketplace"
+)
 
 // The questions in a request from the support page. Pages that have been published contain them, so they never change.
 const (
@@ -10,6 +14,9 @@ const (
 
 	supportPrompts = AskName + " \n" + askJob + " \n" + AskPhone + " \n"
 )
+
+// OneQuestionALine undoes the joining of a request's lines, which some mail apps do.
+var OneQuestionALine = strings.NewReplacer(AskName, "\n"+AskName, askJob, "\n"+askJob, AskPhone, "\n"+AskPhone).Replace
 
 // SupportLinks is the links on the support page. They have no tag, because anyone may use them.
 var SupportLinks = []GuestLink{

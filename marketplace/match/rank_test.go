@@ -41,6 +41,15 @@ func TestTheirManagerIsNeverSuggested(t *testing.T) {
 	}
 }
 
+func TestAFormerGuestIsNotTheirOwnMentor(t *testing.T) {
+	w := newWorld(t)
+	w.offers(m.OfferMentor, 1, "Ada Obi")
+	ada := w.lead.Arrival(func(c *m.RecordArrival) { c.Personal.Given, c.Personal.Family = "Ada", "Obi" })
+	expect.Len(t, w.rank(ada, m.OfferMentor).Candidates, 1, "someone who has not landed can only be a namesake")
+	w.AdvanceTo(w.Today() + 90)
+	expect.Len(t, w.rank(ada, m.OfferMentor).Candidates, 0)
+}
+
 func TestConfidentialHelpIsNeverSuggested(t *testing.T) {
 	w := newWorld(t)
 	asha := w.lead.Arrival()

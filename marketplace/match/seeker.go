@@ -116,7 +116,7 @@ func (r *roster) newSeeker(a *marketplace.Arrival, kind marketplace.OfferKind, a
 		s.wanted.Seats, s.wanted.Flight = known.Facts.Needs.Heads(1), known.Personal.Flight
 		s.timeAssumed = marketplace.MayLackTime(at)
 	}
-	if a.Resident { // they may be a volunteer themselves
+	if a.Resident || a.Facts.At < s.now { // they may be a volunteer themselves
 		s.team = append(s.team, nameWords(s.name))
 	}
 	for role, member := range known.Team {

@@ -76,6 +76,9 @@ func (c ProposeChange) check(v View, r *Room, b *Booking, now Instant) error {
 		if state == StateRequested && !b.answered() {
 			return c.refuseRequest(v, b)
 		}
+		if state == StateCompleted && c.Dates.To > b.Dates.To {
+			return b.stateError(now).Instead(v, Way{Label: "Undo departure", Say: "If the guest has not left, undo their departure first.", Do: UndoDeparture{Booking: b.ID}})
+		}
 		return b.refuse(v, r)
 	}
 	if open, ok := b.OpenChange(now); ok {

@@ -49,6 +49,10 @@ func (c MarkArrived) Decide(v View) ([]Draft, error) {
 	case c.AsPlanned && (state != StateConfirmed || c.On != b.Dates.From && c.On != b.ProbableFirstNight(v)):
 		return nil, errNotAsPlanned()
 	case state == StateDraft, c.On >= today && !b.promised() && m.came.IsZero():
+		undo := Way{Label: "Undo no-show", Say: "If the guest has now come, undo the no-show first.", Do: UndoDeparture{Booking: b.ID}}
+		if e := b.stateError(now).Instead(v, undo); state == StateNoShow && e.Way != nil {
+			return nil, e
+		}
 		return nil, b.refuse(v, r) // a guest for tonight needs held nights
 	case state == StateAccepted && guest:
 		return nil, Errorf(Refused, "The booking has not been confirmed yet.").Instead(v, Way{Label: "Confirm booking", Say: "Confirm the booking first.", Do: ConfirmBooking{Booking: b.ID}})

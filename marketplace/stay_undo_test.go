@@ -124,6 +124,19 @@ func TestAKeeperWhoHasNotHeardOfTheUndoingReleasesTheNightsOnlyForAWhile(t *test
 	expect.Equal(t, []any{p.Booking(p.booking).State, p.Booking(p.booking).Held}, []any{m.StateArrived, p.dates})
 }
 
+func TestARefusalOffersToUndoAnEndThatIsInTheWay(t *testing.T) {
+	p := newPlanned(t).stayFor(28)
+	p.then(p.lead, m.MarkLeft{Booking: p.booking})
+	_, err := p.lead.Try(m.ProposeChange{Booking: p.booking, Side: m.SideGuest, Dates: m.Range{From: p.dates.From, To: p.dates.To + 7}})
+	expect.Contains(t, m.Sentence(err), "undo their departure first")
+
+	p = newPlanned(t)
+	p.AdvanceTo(p.dates.From + 1)
+	p.then(p.lead, m.MarkNoShow{Booking: p.booking})
+	_, err = p.lead.Try(m.MarkArrived{Booking: p.booking, On: p.Today()})
+	expect.Contains(t, m.Sentence(err), "undo the no-show first")
+}
+
 func TestAHostCannotUndoWhatALeadRecorded(t *testing.T) {
 	p := newPlanned(t).stayFor(10)
 	p.then(p.lead, m.MarkLeft{Booking: p.booking}).then(p.host, m.MarkLeft{Booking: p.booking, On: p.Today() - 1})

@@ -371,6 +371,11 @@ func (p *GuestPlan) laterDriver(g Gap) *PlannedPickup {
 	return nil
 }
 
+// isSpareDriver reports whether the lead is asked to cancel a pickup.
+func (p *GuestPlan) isSpareDriver(pairing ID) bool {
+	return slices.ContainsFunc(p.plainGaps(), func(g Gap) bool { return g.Kind == GapTwoDrivers && g.About == pairing })
+}
+
 func (p *GuestPlan) isLostDriver(h JourneyPairing) bool {
 	return h.Kind == OfferPickup && h.Stopped && h.expects(Span{From: p.now})
 }

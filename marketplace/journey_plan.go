@@ -269,7 +269,7 @@ func (p *planner) readBeds() (err error) {
 func (p *planner) readPairings() {
 	p.pairings = p.plan.help()
 	for _, h := range p.pairings {
-		if h.Kind == OfferPickup && h.State != PairingAsked && !h.Stopped {
+		if h.Kind == OfferPickup && h.State != PairingAsked && !h.Stopped && (p.told.Pickup.IsZero() || !p.plan.isSpareDriver(h.Pairing)) {
 			p.told.Pickup = h.Pairing
 			p.noteName(h.Volunteer)
 		}

@@ -103,3 +103,17 @@ func TestARoomPageMeasuresFromTheTrustsMainSiteIfNoWorkplaceIsRecorded(t *testin
 	expect.NoError(t, err)
 	expect.Contains(t, fmt.Sprint(page.Sections), "miles from Royal Surrey County Hospital in a straight line. Ask your")
 }
+
+func TestThePackDoesNotNameTheDriverToCancel(t *testing.T) {
+	w := newWorld(t, landing(1, 14, 9))
+	w.helper("Dario Vale", m.OfferPickup)
+	w.helper("Vic Wheel", m.OfferPickup)
+	named := text(w.pack())
+	spare := w.tasks(m.TaskGiveBack)[0]
+	expect.Equal(t, strings.Contains(spare.Detail, "Tell Dario Vale"), !strings.Contains(named, "Dario"), spare.Detail)
+	expect.Lacks(t, spare.Detail, "second driver")
+	w.do(spare.Ways()[0].Do)
+	for _, name := range []string{"Dario", "Vic "} {
+		expect.Equal(t, strings.Contains(named, name), strings.Contains(text(w.pack()), name), name)
+	}
+}

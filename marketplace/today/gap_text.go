@@ -38,7 +38,7 @@ func (r *reader) gapText(arrival marketplace.ID, gaps []marketplace.Gap) text {
 		}
 	case marketplace.GapTwoDrivers:
 		t.title = fmt.Sprintf("A second driver is expecting %s at the airport", a.Name)
-		t.detail = "Another driver is already meeting them. Tell the second driver that the pickup is no longer needed."
+		t.detail = "Another driver is already meeting them. Tell " + r.driverOf(g.About) + " that the pickup is no longer needed."
 		if g.Cause == marketplace.CauseArranged {
 			t.title = fmt.Sprintf("%s has other transport, but a volunteer is still expecting to collect them", a.Name)
 			t.detail = "Their travel from the airport has been arranged outside Settle. Tell the volunteer not to collect them."
@@ -147,6 +147,15 @@ func (r *reader) mentionGap(t *text, a *marketplace.ArrivalRow, g marketplace.Ga
 			t.ways = append(t.ways, ways[0])
 		}
 	}
+}
+
+func (r *reader) driverOf(pairing marketplace.ID) (name string) {
+	for _, p := range r.rows.Pairings {
+		if p.ID == pairing {
+			name = r.PersonName(p.Volunteer)
+		}
+	}
+	return cmp.Or(name, "the second driver")
 }
 
 // firstWayIs reports whether the first way is a command of type C that needs no more input.

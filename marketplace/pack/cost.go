@@ -106,7 +106,7 @@ func (s *stay) included() string {
 		text += "."
 	}
 	if s.Fold.Included&marketplace.IncludesBills == 0 {
-		return join(" ", text, "Ask whether the rent includes bills, such as heating.")
+		return join(" ", text, "The room’s listing does not include bills, such as heating. Ask us what else you would pay.")
 	}
 	return text
 }

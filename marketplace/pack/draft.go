@@ -28,10 +28,17 @@ func writeEmails(w io.Writer, saved []Saved) error {
 		e.To, _ = marketplace.CheckEmail(s.Arrival.Email) // empty unless it is one address
 		subject, body := s.coveringNote()
 		e.Subject, e.Body = subject, body.Text()
-		e.Files = slices.DeleteFunc([]string{s.File, s.Guide, s.Calendar}, func(name string) bool { return name == "" })
+		e.Files = s.attached()
 		all = append(all, e)
 	}
 	return webmail.Write(w, all)
+}
+
+// attached names the files to email. A guest who has arrived gets no calendar, which could open as an invitation to land.
+func (s *Saved) attached() []string {
+	return slices.DeleteFunc([]string{s.File, s.Guide, s.Calendar}, func(name string) bool {
+		return name == "" || name == s.Calendar && s.hasArrived() && !s.Arrival.Closed
+	})
 }
 
 // attachment is a file in a draft.

@@ -102,6 +102,7 @@ func (f Folder) saveOne(ctx context.Context, m Member, before []Saved) (Saved, e
 	}
 	save(s.Calendar, "A calendar file", m.WriteCalendar)
 	if err == nil && f.Drafts {
+		files = slices.DeleteFunc(files, func(file *attachment) bool { return !slices.Contains(s.attached(), file.name) })
 		s.Draft = name + ".eml"
 		err = f.Write(ctx, filepath.Join(f.Path, s.Draft), "A draft email", func(w io.Writer) error { return m.writeDraft(w, files...) })
 	}

@@ -97,3 +97,16 @@ func TestADraftHasItsPersonsFilesAndNeverOutlivesThem(t *testing.T) {
 	w.save(folder, bea)
 	expect.Equal(t, read(name)+read("emails-to-send.html"), "")
 }
+
+func TestAGuestWhoHasArrivedIsSentNoCalendar(t *testing.T) {
+	w := newWorld(t, landing(1, 14, 9))
+	w.now = w.now.AddDate(0, 3, 0)
+	folder := pack.Folder{Path: t.TempDir(), Web: true, Drafts: true, Write: writeFile}
+	page := w.save(folder, w.arrival)[0][0]
+	for _, name := range []string{strings.TrimSuffix(page, "html") + "eml", "emails-to-send.html"} {
+		content, err := os.ReadFile(filepath.Join(folder.Path, name))
+		expect.NoError(t, err)
+		expect.Contains(t, string(content), ".html")
+		expect.Lacks(t, string(content), ".ics")
+	}
+}

@@ -159,7 +159,11 @@ func (m *Month) UncheckedMonths() string {
 	}
 	words := "Rent may be missing for " + months.Names() + ", because nobody has recorded whether every guest arrived."
 	if sum := m.Estimate.Months.NotSent(); sum > 0 {
-		words += " If they all did, about " + Pounds(sum) + " has not been sent to finance."
+		words += " If they all did, about " + Pounds(sum) + " has not been sent to finance"
+		if names := m.Estimate.Months.Names(); names != months.Names() {
+			words += ", for " + names
+		}
+		words += "."
 	}
 	return words
 }

@@ -207,6 +207,16 @@ type TeamMember struct {
 	Corrected Clock // when Contact last followed a change in the member's own details
 }
 
+// TeamLabel is [TeamMember.Label], but agrees with a step that was marked as done without giving a name.
+func (j *Journey) TeamLabel(role TeamRole) string {
+	for key, named := range stepRoles {
+		if tick, _ := j.ticked(key, ""); named == role && !j.Team[role].Named && tick.State == ProvisionDone {
+			return "Marked as named, but no name is recorded"
+		}
+	}
+	return j.Team[role].Label()
+}
+
 // Label returns the member in a line.
 func (m TeamMember) Label() string {
 	name := cmp.Or(m.Name, "Name not available on this computer")

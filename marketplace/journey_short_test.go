@@ -41,6 +41,13 @@ func TestTheShortListHas13StepsAndKeepsExamsAndInduction(t *testing.T) {
 	}
 }
 
+func TestATeamAgreesWithAStepThatWasTickedWithoutAName(t *testing.T) {
+	expect.Equal(t, onShortList(t, "nurse").TeamLabel(TeamPastoral), "Nobody yet")
+	j := onShortList(t, "nurse", StepTicked{Step: "named_pastoral", State: StepDone, On: shortLanding})
+	expect.Equal(t, j.TeamLabel(TeamPastoral), "Marked as named, but no name is recorded")
+	expect.Equal(t, j.TeamLabel(TeamSupervisor), "Nobody yet")
+}
+
 func TestWhatIsLateOnTheShortList(t *testing.T) {
 	for want, tick := range map[string]StepTicked{
 		"named_pastoral checkin_1":      {},

@@ -465,7 +465,7 @@ func (e *env) showTeam(j *marketplace.Journey) error {
 		if out[role.String()] = nil; m.Named {
 			out[role.String()] = member{idText(m.Person), m.Name, m.Contact, m.Gone}
 		}
-		pairs = append(pairs, role.Label(), m.Label())
+		pairs = append(pairs, role.Label(), j.TeamLabel(role))
 	}
 	var notShared []member
 	for _, m := range j.NotShared {

@@ -14,9 +14,9 @@ import (
 func (s *screen) team() fyne.CanvasObject {
 	var members []parts.Fact
 	var editors []*xwidget.Button
-	for i, m := range s.journey.Team {
+	for i := range s.journey.Team {
 		role := marketplace.TeamRole(i)
-		members = append(members, parts.Fact{Label: role.Label(), Value: m.Label()})
+		members = append(members, parts.Fact{Label: role.Label(), Value: s.journey.TeamLabel(role)})
 		if s.journey.Leads || s.journey.MayTick && role > marketplace.TeamPastoral {
 			editors = append(editors, xwidget.NewButton(xwidget.Quiet, role.Label(), func() { s.askTeam(role) }))
 		}

@@ -121,7 +121,7 @@ func (a *asking) fillDues(ctx context.Context, rows []payment.Booking) error {
 func (a *asking) lateDues(ctx context.Context, condition string, args ...any) (map[marketplace.ID][]marketplace.Due, error) {
 	late, err := a.ids(ctx, `SELECT DISTINCT b.id FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
 		CROSS JOIN aggregate g ON g.subject = p.arrival CROSS JOIN arrival v ON v.arrival = g.id
-		WHERE `+condition+` AND (b.arrived_on IN (0, b.starts) OR b.people > 1) AND `+mayLandAfterFirstNight, args...)
+		WHERE `+condition+` AND (b.arrived_on = 0 OR b.arrived_on = b.starts OR b.people > 1) AND `+mayLandAfterFirstNight, args...)
 	if err != nil {
 		return nil, err
 	}

@@ -46,9 +46,13 @@ func newCall(desk ui.Desk, source phonecall.Source, who string) *call {
 
 // present replaces whatever the dialog was showing, so that a screen reader announces the new title.
 func (c *call) present(title string, buttons fyne.CanvasObject, parts ...fyne.CanvasObject) {
+	c.presentIn(xwidget.VBox(look.Space8), title, append(parts, buttons)...)
+}
+
+func (c *call) presentIn(box *fyne.Container, title string, parts ...fyne.CanvasObject) {
 	c.close()
 	c.busy = false
-	c.content = xwidget.VBox(look.Space8, append(parts, buttons)...)
+	c.content, box.Objects = box, parts
 	c.close = c.desk.Dialog(title, c.content)
 }
 

@@ -38,18 +38,22 @@ func (s *booking) openCall(source phonecall.Source) {
 }
 
 func (h *hostCall) open() {
-	redraw := func() { refresh(h.desk, h.content) }
-	h.form.changed = func() { h.readQuestion(redraw) }
+	h.form.changed = func() { h.readQuestion(func() { refresh(h.desk, h.content) }) }
 	h.s.changed = h.form.changed
 	change := xwidget.NewLink("Change", func() {
 		h.details.Show()
-		redraw()
+		h.open()
 		h.form.fields[0].Focus()
 	})
 	no := xwidget.NewButton(xwidget.Secondary, SaidNo, h.decline)
 	missed := xwidget.NewButton(xwidget.Secondary, NoAnswer, h.missed)
 	buttons := xwidget.Foot(h.problem, h.otherWays("Cancel", h.askFirst, h.email), xwidget.ButtonRow(h.yes, no, missed))
-	h.present(phoneTitle(h.s.host), buttons, xwidget.Row(look.Space8, xwidget.Grow(h.subtitle), change), h.details, h.script)
+	if h.details.Hidden {
+		h.present(phoneTitle(h.s.host), buttons, xwidget.Row(look.Space8, xwidget.Grow(h.subtitle), change), h.details, h.script)
+		return
+	}
+	// Under the form, the warnings and the rent would be out of view.
+	h.presentIn(xwidget.WideBox(look.Space8), phoneTitle(h.s.host), h.subtitle, xwidget.Columns(2, 400, look.Space24, h.details, h.script), buttons)
 }
 
 // readQuestion follows the form, which stays out of sight unless something is missing or refused.

@@ -18,6 +18,7 @@ import (
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/roomoffer"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/today"
 )
 
 // workingDesk saves on the user's computer, and then shares.
@@ -255,4 +256,17 @@ func TestAHostIsAskedToReturnTheDepositOnceTheStayHasEnded(t *testing.T) {
 	uitest.Lacks(t, page(), words)
 	h.world.Do(h.cora, m.MarkLeft{Booking: h.booking})
 	uitest.Wants(t, page(), "no longer held. If you have the "+words)
+}
+
+func TestNothingTellsALeadToContactAStoppedHost(t *testing.T) {
+	h := newHosting(t, buildSettlectl(t))
+	h.world.Now = placingNow.AddDate(0, 0, 10)
+	h.world.Do(h.cora, m.MarkArrived{Booking: h.booking, On: placingNights.From})
+	booking := func() fyne.CanvasObject { return h.workingDesk(h.lea).open(ui.ToID(ui.PageBooking, h.booking)) }
+	uitest.Wants(t, booking(), "Ask them to do it now", "cannot read messages")
+	h.world.Do(h.cora, safety.StopPlacements{Subject: h.first})
+	uitest.Lacks(t, booking(), "Ask them to do it now", "cannot read messages")
+	checks, err := h.cora.Agenda(t.Context(), today.Query{Kind: m.TaskRightToRent, Limit: 5})
+	expect.NoError(t, err)
+	expect.Contains(t, checks.Tasks[0].Detail, m.AskBeforeContact)
 }

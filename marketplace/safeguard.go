@@ -20,6 +20,9 @@ type Clearance struct {
 // NotAvailable is all that a lead is told about a stop.
 const NotAvailable = "Not available. Ask a coordinator."
 
+// AskBeforeContact replaces any advice to contact someone who is stopped.
+const AskBeforeContact = "Before you contact them, ask a coordinator who is not involved."
+
 // Barred reports whether the room or volunteer must not be proposed or confirmed.
 func (c Clearance) Barred() bool { return c.Stopped || c.Required && c.Unapproved != "" }
 

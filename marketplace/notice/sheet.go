@@ -176,7 +176,7 @@ func (n *Notice) Status(now marketplace.Instant) string {
 // Explanation goes with Status. It may be empty.
 func (n *Notice) Explanation(now marketplace.Instant) string {
 	if n.Call != "" && n.ForCoordinator {
-		return "They need to know that this has ended. Before you contact them, ask a coordinator who is not involved."
+		return "They need to know that this has ended. " + marketplace.AskBeforeContact
 	}
 	progress := strings.TrimSpace(n.progress(now) + " " + n.Tries.Words(now.Date()))
 	if n.Call != "" && n.HasLeft {

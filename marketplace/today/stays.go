@@ -214,6 +214,9 @@ func (r *reader) rightToRentText(row marketplace.BookingRow) text {
 	if check.Due && check.DueBy < r.today {
 		title = fmt.Sprintf("Check %s’s right to rent%s now (it was due before %s)", row.Guest, again, check.DueBy.Long())
 	}
+	if slices.Contains(r.rows.Stopped, row.Booking) && room.HostPerson() != r.me.Person {
+		return text{title: title, detail: "The host must make this check. " + marketplace.AskBeforeContact}
+	}
 	if len(b.Checks) == 0 && b.Adults() == 1 {
 		kept := marketplace.RuleOn("right_to_rent_keep_record", r.today).String()
 		if room.HostPerson() == r.me.Person {

@@ -99,7 +99,7 @@ func (s *screen) stoppedBeds(d marketplace.ArrivalDetail) (banners []fyne.Canvas
 	for _, b := range d.Bookings {
 		if s.stay.stopped[b.Booking] {
 			banners = append(banners, xwidget.NewBanner(xwidget.BannerError, name(d)+" needs another room",
-				"“"+b.RoomTitle+"” is not available. Settle has not told the host. Before you contact them, ask a coordinator who is not involved.",
+				"“"+b.RoomTitle+"” is not available. Settle has not told the host. "+marketplace.AskBeforeContact,
 				ui.CompactButton(xwidget.Secondary, "View booking", func() { s.desk.Go(ui.ToID(ui.PageBooking, b.Booking)) })))
 		}
 	}

@@ -46,6 +46,9 @@ func (s *screen) thread() fyne.CanvasObject {
 
 func (s *screen) whoHears() fyne.CanvasObject {
 	c, urgent := s.b.conversation, ""
+	if s.b.Clearance.Stopped && !s.isHost() {
+		return xwidget.NewText(xwidget.Strong, "This host is not available. "+marketplace.AskBeforeContact)
+	}
 	if c.WithoutSettle {
 		return xwidget.NewText(xwidget.Strong, c.Advice()+" Other leads can still read what you write here.")
 	}

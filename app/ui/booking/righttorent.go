@@ -45,7 +45,9 @@ func (s *screen) checks(check marketplace.RightToRent) fyne.CanvasObject {
 	words := s.b.room.RightToRentNote(b, s.now())
 	if check.Due && !check.Seen && (s.isOnlooker() || s.hasHost() && !s.isOwnRoom()) {
 		words = "The host is responsible for this check, which is needed before the first night (" + check.By.Long() + ")."
-		if !s.isOnlooker() {
+		if s.b.Clearance.Stopped {
+			words += " " + marketplace.AskBeforeContact
+		} else if !s.isOnlooker() {
 			words += " Ask them to do it now. A check by a lead does not count."
 		}
 	}

@@ -101,8 +101,10 @@ func (s *screen) stoppedBanner() fyne.CanvasObject {
 	default:
 		words, verb, do = "“"+other.RoomTitle+"” is booked instead.", "View new booking", view
 	}
-	return xwidget.NewBanner(xwidget.BannerError, marketplace.NotAvailable, words+" Settle has not told this host, but they can see "+
-		"your messages and any change to this booking.", xwidget.NewButton(xwidget.Primary, verb, do))
+	if words += " Settle has not told this host"; !s.b.conversation.WithoutSettle || s.b.conversation.Unclaimed {
+		words += ", but they can see your messages and any change to this booking"
+	}
+	return xwidget.NewBanner(xwidget.BannerError, marketplace.NotAvailable, words+".", xwidget.NewButton(xwidget.Primary, verb, do))
 }
 
 // rehouse takes the next step of a move, for a route that asks for it.

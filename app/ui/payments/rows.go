@@ -3,6 +3,7 @@ package payments
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -106,12 +107,14 @@ func describe(s rentpaid.Stay, l payment.Line, period string) xwidget.Cell {
 func period(m *payment.Month, booking marketplace.ID) string {
 	first, last := marketplace.MaxDate, marketplace.MinDate
 	var rents []string
-	for _, r := range m.List.Rows {
-		if r.Booking != booking || r.Nights <= 0 || r.From < m.Days.From || r.From >= m.Days.To {
+	rows := slices.DeleteFunc(slices.Clone(m.List.Rows), func(r marketplace.RentRow) bool { return r.Booking != booking })
+	for night := m.Days.From; night < m.Days.To; night++ {
+		week := rentOn(rows, night)
+		if week <= 0 {
 			continue
 		}
-		first, last = min(first, r.From), max(last, r.From+marketplace.Date(r.Nights)-1)
-		if rent := payment.Pounds(r.Week); !slices.Contains(rents, rent) {
+		first, last = min(first, night), night
+		if rent := payment.Pounds(week); !slices.Contains(rents, rent) {
 			rents = append(rents, rent)
 		}
 	}
@@ -169,4 +172,16 @@ func notices(m *payment.Month, unbooked string) []fyne.CanvasObject {
 		return nil
 	}
 	return []fyne.CanvasObject{xwidget.NewBanner(kind, "", strings.Join(all, "\n"))}
+}
+
+// rentOn returns the weekly rent at which a night is paid, after any rows that take it back.
+func rentOn(rows []marketplace.RentRow, night marketplace.Date) marketplace.Pence {
+	paid := map[marketplace.Pence]int{}
+	for _, r := range rows {
+		if r.From <= night && night < r.From+marketplace.Date(max(r.Nights, -r.Nights)) {
+			paid[r.Week] += cmp.Compare(r.Nights, 0)
+		}
+	}
+	maps.DeleteFunc(paid, func(_ marketplace.Pence, times int) bool { return times <= 0 })
+	return slices.Max(append(slices.Collect(maps.Keys(paid)), 0))
 }

@@ -36,6 +36,17 @@ func TestOneCallBooksTheRoomAndTellsTheHost(t *testing.T) {
 	expect.Equal(t, o.dialog().Closed, true)
 }
 
+func TestACallsFormLeavesItsScriptInView(t *testing.T) {
+	o := newOffice(t)
+	o.open()
+	uitest.Find(o.dialog().Content, func(l *xwidget.Link) bool { return l.Text == "Change" }).Tapped(nil)
+	o.wants("Note to the host", "£90 a week")
+	dialog := xwidget.NewDialog("", o.dialog().Content)
+	expect.AtLeast(t, dialog.MaxWidth, 800, "room for the form and the script side by side")
+	o.press(bookcall.SaidYes)
+	expect.Equal(t, o.state(o.booking), m.StateConfirmed)
+}
+
 func TestACallWarnsOfAnotherGuestsRequest(t *testing.T) {
 	o := newOffice(t)
 	rival := o.request()

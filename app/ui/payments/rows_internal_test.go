@@ -12,8 +12,10 @@ func TestAPeriodLeavesOutNightsAndRentsThatWereTakenBack(t *testing.T) {
 	first := m.NewDate(2036, 12, 1)
 	month := &payment.Month{Days: m.Range{From: first, To: first + 31}}
 	month.List.Rows = []m.RentRow{
-		{From: first + 2, Nights: 29, Week: 110_00}, {From: first + 2, Nights: -29, Week: 110_00},
-		{From: first + 2, Nights: 29, Week: 95_00}, {From: first + 20, Nights: -11, Week: 95_00},
+		{From: first + 2, Nights: 29, Week: 110_00},
+		{From: first + 2, Nights: -29, Week: 110_00},
+		{From: first + 2, Nights: 29, Week: 95_00},
+		{From: first + 20, Nights: -11, Week: 95_00},
 	}
 	expect.Equal(t, period(month, m.ID{}), "3 to 20 December, £95 a week")
 }

@@ -3,6 +3,7 @@ package marketplace
 import (
 	"cmp"
 	"math"
+	"slices"
 
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace/internal/house"
@@ -17,30 +18,62 @@ func (b *batchView) followAddress(h *Home, address string) error {
 		return err
 	}
 	was := opened[FieldAddress]
+	rooms, err := b.roomsToFollow(h, host)
+	if err != nil {
+		return err
+	}
+	leavesDistrict := func(r *Room) bool { return r.Facts.at(address).Outcode != r.Facts.Outcode }
+	moved := !house.Same(was, address)
+	if was == "" { // this computer cannot read it
+		moved = slices.ContainsFunc(rooms, leavesDistrict)
+	}
 	unchecked := was == "" && host != b.Actor().Person // a host who has lost their computer is asked for the same address
-	if !host.IsZero() && (unchecked || !house.Same(was, address)) {
+	if !host.IsZero() && (unchecked || moved) {
 		b.take([]Draft{{Fact: &HomeMoved{Home: h.ID}}})
 	}
-	moved := was != "" && !house.Same(was, address)
-	if !moved && house.Outcode(was) == house.Outcode(address) {
-		return nil
+	correctsDistrict := house.Outcode(was) != house.Outcode(address)
+	for _, r := range rooms {
+		if !moved && (!correctsDistrict || !leavesDistrict(r)) {
+			continue
+		}
+		if err := b.claimToMove(r); err != nil {
+			return err
+		}
+		if err := b.decide(ChangeRoom{Room: r.ID, Facts: r.Facts.at(address), homeMoved: moved}); err != nil {
+			return err
+		}
 	}
+	return nil
+}
+
+// roomsToFollow returns the rooms that go wherever a home does. An organisation's stay in their building.
+func (b *batchView) roomsToFollow(h *Home, host ID) (all []*Room, _ error) {
 	rooms, err := b.roomsAt(h.ID, host)
+	if err != nil {
+		return nil, err
+	}
 	for _, id := range rooms {
 		r, err := b.Room(id)
 		if err != nil {
-			return err
+			return nil, err
 		}
-		facts := r.Facts.at(address)
-		mayRelocate := facts.Outcode != r.Facts.Outcode || r.MayChange(b.System(), b.Actor(), DateOf(b.Now()))
-		if r.Facts.Home != h.ID || host.IsZero() && r.Facts.OfOrganisation() || r.State == RoomRetired || !mayRelocate {
-			continue
-		}
-		if err := b.decide(ChangeRoom{Room: id, Facts: facts, homeMoved: moved}); err != nil {
-			return err
+		staysPut := host.IsZero() && r.Facts.OfOrganisation()
+		if r.Facts.Home == h.ID && r.State != RoomRetired && !staysPut {
+			all = append(all, r)
 		}
 	}
-	return err
+	return all, nil
+}
+
+// claimToMove gives a host a room that leads manage for them, or it could not leave its old checks and door code behind.
+func (b *batchView) claimToMove(r *Room) error {
+	if r.Owner != b.Actor().Person || r.MayChange(b.System(), b.Actor(), DateOf(b.Now())) {
+		return nil
+	}
+	if err := b.follow(r.ID); err != nil {
+		return err
+	}
+	return b.decide(ClaimRoom{Room: r.ID, Home: r.Facts.Home})
 }
 
 // roomsAt returns at least the rooms in a home, whose host may not be known.

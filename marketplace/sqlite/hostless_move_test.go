@@ -22,3 +22,30 @@ func TestARoomWithNoNamedHostLeavesItsChecksAtTheOldHouse(t *testing.T) {
 		expect.Equal(t, moved.SafetyAnswers().Gas == checked, keeps, supply)
 	}
 }
+
+func TestARoomThatLeadsManageLeavesItsChecksWhenItsHostMoves(t *testing.T) {
+	for address, hostCanRead := range map[string]bool{"14 Elm Row, GU2 7XX": true, "77 New Street, Farnham GU9 7XX": false} {
+		p := newPlan(t)
+		checked, host := m.DateOf(p.c.now)+1, p.person(p.host)
+		p.c.set(checked)
+		list := func(title string) m.RoomDetail {
+			facts := room().Facts
+			facts.HostOrg, facts.Import = "RA2", m.ImportKey(m.AggregateRoom, "RA2", title)
+			p.do(p.founder, m.ImportRoom{Facts: facts, Words: m.RoomWords{Title: title}, Week: 98_00, Owner: host, Address: "2 Elm Row, GU2 7XX"})
+			return sure(p.founder.RoomDetail(ctx, sure(p.founder.Rooms(ctx, m.RoomFilter{Text: title}))[0].Room))
+		}
+		managed, other := list("Back bedroom"), list("Attic")
+		safety := m.RoomSafety{VouchedBy: "Ann", Gas: checked, SmokeAlarm: checked, COAlarm: checked, Electrical: checked}
+		p.do(p.founder, m.ChangeRoom{Room: managed.ID, Facts: managed.Facts, Safety: &safety})
+		if hostCanRead {
+			p.do(p.host, m.ClaimRoom{Room: other.ID, Home: other.Facts.Home})
+			p.meet() // a lead's computer passes the address on
+		}
+		lacksChecks := func() bool { return new(sure(p.founder.RoomDetail(ctx, managed.ID))).Facts.Lacks().SafetyDates }
+		expect.Equal(t, lacksChecks(), false)
+
+		p.do(p.host, m.ChangeHome{Home: managed.Facts.Home, LodgerLimit: 2, Address: address})
+		expect.Equal(t, lacksChecks(), true, address)
+		expect.Equal(t, sure(p.founder.RoomDetail(ctx, managed.ID)).Facts.Host, host, "so that they can enter the new checks")
+	}
+}

@@ -43,6 +43,7 @@ func (s *screen) typed(key rune) {
 		}
 	}
 	if i := slices.IndexFunc(all, func(a action) bool { return a.key == unicode.ToLower(key) }); i >= 0 {
+		s.byKey = true
 		all[i].do()
 	}
 }

@@ -227,7 +227,8 @@ func (s *screen) shownItems() (all []*item) {
 	return all
 }
 
-// moveOn selects the next person who needs something, once the current one has no other request to answer.
+// moveOn selects the next person who needs something, once the current one has no other request to answer. It only does so
+// after a key. After a button, the next person's would be under the pointer while the lead is still on the phone.
 func (s *screen) moveOn() {
 	isOpen := func(it *item) bool { return it.canAnswer() || it.needsCall() || it.canConfirm() }
 	if r := s.current(); r == nil || slices.ContainsFunc(r.items, func(it *item) bool { return it.needsCall() || it.canAnswer() }) {
@@ -239,7 +240,7 @@ func (s *screen) moveOn() {
 		}
 		return
 	}
-	for i := s.grid.Current() + 1; i < len(s.rows); i++ {
+	for i := s.grid.Current() + 1; s.byKey && i < len(s.rows); i++ {
 		if slices.ContainsFunc(s.rows[i].items, isOpen) {
 			s.grid.Select(i)
 			return

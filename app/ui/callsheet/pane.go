@@ -60,6 +60,7 @@ func (s *screen) buildUndoBar() {
 // button returns the focus to the list, because the button may be gone once it has acted.
 func (s *screen) button(a action) *xwidget.Button {
 	return ui.CompactButton(a.kind, a.label, func() {
+		s.byKey = false
 		s.focusList()
 		a.do()
 	})

@@ -41,6 +41,7 @@ type screen struct {
 	loaded   bool
 	closed   bool
 	booking  bool // so that a second press books nothing
+	byKey    bool // the latest action was a letter typed in the list
 
 	packsDue                 bool             // a guest with a confirmed bed needs to be sent a pack
 	packReady                []marketplace.ID // the guests whose packs can go with the emails
@@ -335,7 +336,7 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Keys for the list", Body: "Up and down arrows: select a person\nB: book it\n" +
 			"A: yes to all their requests, without confirming a room\nD: no to all their requests\n" +
 			"N: no answer\nM: mark as contacted\nW: email instead\nC: confirm a booking\nE: enter a missing address\nV: view details\n" +
-			"U: undo\nS: save answers now\nTab: go to the person’s buttons"},
+			"U: undo\nS: save answers now\nTab: go to the person’s buttons\n\nAfter a key, Settle selects the next person."},
 		{Heading: "Undoing an answer", Body: "Unless you book, Settle waits 10 seconds before it saves an answer, so that you can undo it. " +
 			"It saves sooner if you leave this page or close Settle. You cannot undo a saved answer, because Settle may " +
 			"already have sent emails or asked someone else."},

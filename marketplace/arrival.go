@@ -53,7 +53,7 @@ func (f *ArrivalFacts) Alias() string {
 	if len(group) > 3 { // a word, not an abbreviation
 		group = group[:1] + f.Group[1:]
 	}
-	alias := fmt.Sprintf("%s, %s", group, f.At.Date().Time().Format("2 January"))
+	alias := fmt.Sprintf("%s, %s", group, f.At.Date().DayAndMonth())
 	if f.Airport != "" {
 		alias += ", " + f.Airport
 	}

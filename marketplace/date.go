@@ -27,6 +27,9 @@ func (d Date) Short() string {
 	return d.Time().Format("2 Jan 2006")
 }
 
+// DayAndMonth returns the date without its year: 7 December.
+func (d Date) DayAndMonth() string { return d.Time().Format("2 January") }
+
 // MarshalText is String, for JSON.
 func (d Date) MarshalText() ([]byte, error) { return []byte(d.String()), nil }
 

@@ -128,7 +128,7 @@ func (f FirstNight) ForHost() string {
 	case f.Undecided:
 		return "Rent starts on the night your guest comes."
 	case f.Kept && !f.BeforeWork:
-		return "If your guest comes, rent still counts from " + f.On.Time().Format("2 January") + "."
+		return "If your guest comes, rent still counts from " + f.On.DayAndMonth() + "."
 	}
 	return ""
 }
@@ -138,5 +138,5 @@ func (f FirstNight) AsAgreed() string {
 	if !f.Kept {
 		return ""
 	}
-	return "Rent counts from " + f.On.Time().Format("2 January") + ", as agreed."
+	return "Rent counts from " + f.On.DayAndMonth() + ", as agreed."
 }

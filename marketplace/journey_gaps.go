@@ -370,7 +370,7 @@ func (j *Journey) helpLack(h WantedHelp, want Want, now Instant) Lack {
 func (j *Journey) StayLacks() (all []Lack) {
 	due := j.MustMoveOn || j.chases("next_home") && j.Step("next_home").Due <= j.Today
 	home := Lack{Want: WantNextHome, Way: j.WayTo("next_home"), By: max(j.StayEnds, j.Today)}
-	switch ends := "after " + j.StayEnds.Time().Format("2 January"); {
+	switch ends := "after " + j.StayEnds.DayAndMonth(); {
 	case due && j.Home.State == HomeFound:
 		between := Range{max(j.StayEnds, j.Today), j.Home.From}
 		home.Label = "no bed for " + count(between.Nights(), "night") + " before moving to their next home"

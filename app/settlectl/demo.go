@@ -105,7 +105,7 @@ func (came shared) print(p *paper, b *marketplace.BookingDetail) {
 	offline, host, lead := came.Machines[0].name, came.Machines[1].name, came.Machines[2].name
 	p.f("  %s listed \"%s\" at %s.\n", host, came.Room, b.Week.Week())
 	p.f("  %s requested it for %s: %d nights from %s, costing %s.\n", lead, came.Guest, b.Dates.Nights(),
-		b.Dates.From.Time().Format("2 January"), b.Total)
+		b.Dates.From.DayAndMonth(), b.Total)
 	p.f("  %s accepted and %s confirmed, while %s was working offline.\n", host, lead, offline)
 	p.f("  All 3 computers had the same data %d milliseconds after she reconnected.\n", came.Again.Milliseconds())
 }

@@ -494,7 +494,7 @@ func alias(label string, f *marketplace.ArrivalFacts) string {
 	if label == "" || !f.At.Valid() {
 		return ""
 	}
-	s := label + ", " + f.At.Date().Time().Format("2 January")
+	s := label + ", " + f.At.Date().DayAndMonth()
 	if f.Airport != "" {
 		s += ", " + f.Airport
 	}

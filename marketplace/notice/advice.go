@@ -81,7 +81,7 @@ func (a *Agreement) whenToAsk() string {
 	if a.checkIsOpen {
 		return "Ask "
 	}
-	return "On or after " + dayAndMonth(a.checkFrom) + ", ask "
+	return "On or after " + a.checkFrom.DayAndMonth() + ", ask "
 }
 
 // note returns what the lead typed with a request. The opening already has the words that Settle adds.

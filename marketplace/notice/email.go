@@ -144,7 +144,7 @@ func (r *Recipient) compose(v marketplace.View) (e Email, err error) {
 	if len(chores) > 0 {
 		below = slices.Concat(below, layout.Email{{Heading: "Your reminders"}}, layout.Paragraphs(chores...))
 	}
-	e.Subject = cmp.Or(e.Subject, "Your reminders from Settle: "+dayAndMonth(now.Date()))
+	e.Subject = cmp.Or(e.Subject, "Your reminders from Settle: "+now.Date().DayAndMonth())
 	if parts := len(sections) + len(prompts); parts > 1 {
 		e.Subject = r.subjectOfSeveral(parts)
 	}

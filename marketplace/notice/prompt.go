@@ -70,7 +70,7 @@ func Reminder(p *coming.Plan, now marketplace.Instant) Prompt {
 	}
 	return Prompt{
 		Key: key, about: p.ID, due: p.Starts(), lead: leadAt{p.Lead, p.GuestOrg},
-		subject: subject + ", " + dayAndMonth(p.Day()) + " (" + reference(p.ID) + ")", opening: opening, advice: p.FirstNight.ForHost(),
+		subject: subject + ", " + p.Day().DayAndMonth() + " (" + reference(p.ID) + ")", opening: opening, advice: p.FirstNight.ForHost(),
 		who: strings.Join(landings, "\n"), stay: termsOf(p), contact: strings.Join(signOff(p.ID, p.LeadName, orgname.Short(p.LeadOrgName)), "\n"),
 	}
 }
@@ -128,7 +128,7 @@ func MessagePrompts(person marketplace.ID, unread []marketplace.UnreadMessage, b
 	for _, booking := range order {
 		all = append(all, Prompt{
 			Key: marketplace.NoticeKey{Person: person, Kind: kindMessage, About: first[booking].ID}, due: now + day,
-			subject: "You have a new message in Settle: " + dayAndMonth(first[booking].At.Date()) + " (" + reference(booking) + ")",
+			subject: "You have a new message in Settle: " + first[booking].At.Date().DayAndMonth() + " (" + reference(booking) + ")",
 			opening: "You have a new message about a booking. Open Settle to read it and reply. We do not put the text of messages in emails.",
 			contact: "Reference: " + reference(booking),
 		})

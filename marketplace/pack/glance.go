@@ -99,7 +99,7 @@ func (p *Pack) shortDay(day marketplace.Date) string {
 	if days := day - p.Journey.Today; days > near || days < -near {
 		return day.Long()
 	}
-	return day.Time().Format("2 January")
+	return day.DayAndMonth()
 }
 
 func (p *Pack) weekday(day marketplace.Date) string {

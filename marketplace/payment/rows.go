@@ -41,7 +41,7 @@ type Rows struct {
 
 // AtAGlance returns the dates, the rent and who pays it in as few rows as it can, for a page that has several stays.
 func (r Rows) AtAGlance() []Row {
-	dates := Row{Label: "Dates", Value: dayAndMonth(r.Nights.From) + " to " + dayAndMonth(r.Nights.To)}
+	dates := Row{Label: "Dates", Value: r.Nights.From.DayAndMonth() + " to " + r.Nights.To.DayAndMonth()}
 	rows := []Row{dates, r.Trust, r.Guest, r.Deposit}
 	if r.divided != (Row{}) {
 		rows = []Row{dates, r.divided, r.Deposit}
@@ -99,7 +99,7 @@ func (s Stay) arrivalRow() Row {
 	label, day := s.days.Arrival("Arrived")
 	switch {
 	case day > s.nights.From:
-		return Row{Label: label, Value: inFull(day), Note: "Rent counts from " + dayAndMonth(s.nights.From) + "."}
+		return Row{Label: label, Value: inFull(day), Note: "Rent counts from " + s.nights.From.DayAndMonth() + "."}
 	case !day.IsZero():
 		return Row{Label: label, Value: inFull(day)}
 	case s.days.MovesIn > s.days.Booked.From:
@@ -121,8 +121,6 @@ func (s Stay) ownNights() marketplace.Range {
 
 func weekly(p marketplace.Pence) string { return Pounds(p) + " a week" }
 
-func dayAndMonth(d marketplace.Date) string { return d.Time().Format("2 January") }
-
 func (s Stay) rentRow(nights marketplace.Range) Row {
 	row := Row{Label: "Rent", Value: weekly(s.priced.Week)}
 	var details []string
@@ -136,7 +134,7 @@ func (s Stay) rentRow(nights marketplace.Range) Row {
 		if i == 0 {
 			row.Value = weekly(at.Week)
 		} else {
-			details = append(details, "then "+weekly(at.Week)+" from "+dayAndMonth(at.Nights.From))
+			details = append(details, "then "+weekly(at.Week)+" from "+at.Nights.From.DayAndMonth())
 		}
 	}
 	row.Detail = strings.Join(details, ", ")
@@ -155,7 +153,7 @@ func (s Stay) totalRow(nights marketplace.Range, to Reader) Row {
 }
 
 func (p Part) row(label string) Row {
-	return Row{Label: label, Value: Pounds(p.Rent), Detail: "for " + plural.Of(p.Nights.Nights(), "night") + " from " + dayAndMonth(p.Nights.From)}
+	return Row{Label: label, Value: Pounds(p.Rent), Detail: "for " + plural.Of(p.Nights.Nights(), "night") + " from " + p.Nights.From.DayAndMonth()}
 }
 
 // fromWhom follows an amount, and says who pays it.

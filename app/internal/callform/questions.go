@@ -127,8 +127,6 @@ func (f *form) dayOf(q *question[outcome], label string, planned marketplace.Dat
 	}
 }
 
-func dayAndMonth(d marketplace.Date) string { return d.Time().Format("2 January") }
-
 func (f *form) booking() marketplace.BookingRow {
 	return catchup.BookingsOf(&f.guest)(f.call.Stay.Booking)
 }
@@ -154,7 +152,7 @@ func (f *form) askMovingIn() {
 	if host := f.booking().HostName; host != "" {
 		where = "in with " + host
 	}
-	label := "Did they move " + where + " on " + dayAndMonth(f.call.AtDoor()) + "?"
+	label := "Did they move " + where + " on " + f.call.AtDoor().DayAndMonth() + "?"
 	if f.call.Planned.Kept {
 		label = "Have they moved " + where + "?"
 		options = slices.DeleteFunc(slices.Clone(options), func(o option[outcome]) bool { return o.value == anotherDay })
@@ -240,7 +238,7 @@ func (f *form) askRightToRent() {
 	if len(f.call.Unchecked) > 1 || f.call.Unchecked[0] > 1 || f.call.Stay.Shared {
 		whose = "every adult’s"
 	}
-	label := "Did " + cmp.Or(f.booking().HostName, "the host") + " check " + whose + " right to rent on " + dayAndMonth(f.call.AtDoor()) + "?"
+	label := "Did " + cmp.Or(f.booking().HostName, "the host") + " check " + whose + " right to rent on " + f.call.AtDoor().DayAndMonth() + "?"
 	q := ask(f, label, "The host must have kept a dated copy.", whether...)
 	field, day := f.dayOf(q, "Date of the check", f.call.AtDoor())
 	f.record(func() marketplace.Command {
@@ -318,7 +316,7 @@ func (f *form) askLeaving() {
 	if len(f.call.Unchecked) > 0 {
 		hint = "After this, you cannot add a right to rent check."
 	}
-	q := ask(f, "Did they move out on "+dayAndMonth(stay.Dates.To)+"?", hint, whether...)
+	q := ask(f, "Did they move out on "+stay.Dates.To.DayAndMonth()+"?", hint, whether...)
 	q.warn(notYet, "If they are staying longer, extend the booking so that the host is paid.")
 	field, day := f.dayOf(q, "Leaving date", stay.Dates.To)
 	f.record(func() marketplace.Command {

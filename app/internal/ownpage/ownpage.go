@@ -152,5 +152,5 @@ func Day(now time.Time, d marketplace.Date) string {
 	if away := d - marketplace.DateOf(now); max(away, -away) > halfYear {
 		return d.Long()
 	}
-	return d.Time().Format("2 January")
+	return d.DayAndMonth()
 }

@@ -113,7 +113,7 @@ func (s *screen) flight() string {
 // day leaves out the year if it is this year.
 func (s *screen) day(d marketplace.Date) string {
 	if d.Time().Year() == s.desk.Now().Year() {
-		return d.Time().Format("2 January")
+		return d.DayAndMonth()
 	}
 	return d.Long()
 }

@@ -114,5 +114,5 @@ func (s *screen) day(d marketplace.Date) string {
 	if d < s.today()-near || d > s.today()+near {
 		return d.Long()
 	}
-	return d.Time().Format("2 January")
+	return d.DayAndMonth()
 }

@@ -108,7 +108,7 @@ func shortageCell(m shortage.Month) xwidget.Cell {
 func shortBy(rooms int) string              { return plural.Number(rooms) + " short" }
 func people(n int) string                   { return plural.Count(n, "person", "people") }
 func monthName(day marketplace.Date) string { return day.Time().Format("January 2006") }
-func dayName(day marketplace.Date) string   { return day.Time().Format("2 January") }
+func dayName(day marketplace.Date) string   { return day.DayAndMonth() }
 
 // uncountedRooms says which listings could ease a shortage.
 func (s *screen) uncountedRooms(ctx context.Context) (string, error) {

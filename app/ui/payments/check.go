@@ -121,14 +121,12 @@ func staysToPay(m *payment.Month) int {
 	return len(bookings)
 }
 
-func dayAndMonth(d marketplace.Date) string { return d.Time().Format("2 January") }
-
 func doubtTag(doubt string) fyne.CanvasObject {
 	return xwidget.NewTag(look.Warning, strings.TrimSuffix(doubt, "."))
 }
 
 func (c *stayCheck) addAbsent(stay asplanned.Absent) {
-	dates := dayAndMonth(stay.Nights.From) + " to " + dayAndMonth(stay.Nights.To-1)
+	dates := stay.Nights.From.DayAndMonth() + " to " + (stay.Nights.To - 1).DayAndMonth()
 	if stay.Owed == 0 {
 		dates += ", already exported"
 	}
@@ -162,9 +160,9 @@ func (c *stayCheck) addUnrecorded(stay asplanned.Rent) {
 		c.chosen[stay.Booking] = ticked
 		c.addUp()
 	})
-	box.Checked, box.Hint = c.isTicked(stay), "From "+dayAndMonth(stay.FirstNight)
+	box.Checked, box.Hint = c.isTicked(stay), "From "+stay.FirstNight.DayAndMonth()
 	if stay.FirstNight > stay.Dates.From {
-		box.Hint += ", when they were due to arrive. Booked from " + dayAndMonth(stay.Dates.From)
+		box.Hint += ", when they were due to arrive. Booked from " + stay.Dates.From.DayAndMonth()
 	}
 	if stay.Earlier > 0 {
 		box.Hint += ". Includes " + stay.Earlier.String() + " missing from earlier lists"

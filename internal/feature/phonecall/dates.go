@@ -141,7 +141,7 @@ func (d *Dates) offer(ctx context.Context, from Source, b *marketplace.BookingDe
 	}
 	c.Yes, c.Ask = change, marketplace.CorrectBooking{Booking: b.Booking, Dates: c.Nights}
 	c.Script, c.Warnings = d.Host.DatesScript(c.Nights, now), preview.Cautions
-	c.Summary = c.Nights.From.Time().Format("2 January") + " to " + c.Nights.To.Time().Format("2 January")
+	c.Summary = c.Nights.From.DayAndMonth() + " to " + c.Nights.To.DayAndMonth()
 	if words := preview.AskGuestFirst(); words != "" {
 		c.Warnings = append(c.Warnings, words)
 	}
@@ -150,7 +150,7 @@ func (d *Dates) offer(ctx context.Context, from Source, b *marketplace.BookingDe
 		for _, guest := range b.Fold.Guests() {
 			keep.Commands = append(keep.Commands, marketplace.Arrange{Arrival: guest, Gap: marketplace.GapAstray})
 		}
-		c.Yes, c.Ask, c.Summary = keep, keep, "Nights and rent still count from "+c.Nights.From.Time().Format("2 January")
+		c.Yes, c.Ask, c.Summary = keep, keep, "Nights and rent still count from "+c.Nights.From.DayAndMonth()
 		if preview.After.Guest > 0 { // even if the trust pays for those nights, they use up its limit
 			c.Warnings = append(c.Warnings, "The guest pays "+payment.Pounds(preview.After.Guest)+" for a stay with empty nights. Ask them first.")
 		}

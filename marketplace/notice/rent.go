@@ -14,9 +14,8 @@ import (
 // Package reply recognises a quotation of these lines, and the subject, by their patterns. Add any new line there.
 
 const (
-	sayIfWrong   = "Tell us if this is wrong, or if your guest has left, did not come or is staying longer."
-	noNeedToSay  = "Otherwise you do not need to reply."
-	howRecovered = "We will deduct this from later rent, or ask you to repay it."
+	sayIfWrong  = "Tell us if this is wrong, or if your guest has left, did not come or is staying longer."
+	noNeedToSay = "Otherwise you do not need to reply."
 
 	mostRentWords = 80 // for one guest
 )
@@ -48,7 +47,7 @@ func (a *Agreement) RentLetter(s rentpaid.Statement) Draft {
 func rentHeading(s rentpaid.Statement) (heading, next string) {
 	switch {
 	case s.ToRecover > 0:
-		return payment.Pounds(s.ToRecover) + " is due back to the trust.", howRecovered
+		return payment.Pounds(s.ToRecover) + " is due back to the trust.", rentpaid.HowRecovered
 	case s.ToPay > 0:
 		return "We have asked finance to pay you " + payment.Pounds(s.ToPay) + ".", s.WhenPaid
 	case s.Paid > 0:
@@ -100,9 +99,9 @@ func statedRows(stay rentpaid.StatedStay, isOneOfSeveral bool) []layout.Row {
 // firstToLast is for nights in one month.
 func firstToLast(nights marketplace.Range) string {
 	if nights.Nights() == 1 {
-		return dayAndMonth(nights.From)
+		return nights.From.DayAndMonth()
 	}
-	return nights.From.Time().Format("2") + " to " + dayAndMonth(nights.To-1)
+	return nights.From.Time().Format("2") + " to " + (nights.To - 1).DayAndMonth()
 }
 
 func adjustmentRow(change rentpaid.StatedNights) layout.Row {

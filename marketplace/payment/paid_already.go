@@ -1,9 +1,11 @@
 package payment
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )
@@ -111,6 +113,32 @@ func (s Stay) PaidAlready(corrected Stay, today marketplace.Date) string {
 	}
 	nights := s.switchedTo(corrected, today)
 	return nights.warning("the host", nights.advice())
+}
+
+// Overpaid returns how much too much has been paid, if the stay becomes another reading of it. The first sum is from the
+// amounts that finance was sent. The second is what guests would have paid for the nights before a day.
+func (s Stay) Overpaid(corrected Stay, rent rentpaid.Amounts, today marketplace.Date) (byFinance, byGuests marketplace.Pence) {
+	var sent marketplace.Range
+	for _, a := range rent {
+		if a.State == rentpaid.NotSent {
+			continue
+		}
+		byFinance += a.Pence
+		if a.Nights.Nights() > 0 {
+			sent = marketplace.Range{From: min(cmp.Or(sent.From, a.Nights.From), a.Nights.From), To: max(sent.To, a.Nights.To)}
+		}
+	}
+	past := marketplace.Range{From: marketplace.MinDate, To: today}
+	byFinance -= corrected.during(byTrust|viaTrust, sent)
+	byGuests = s.during(viaTrust|byGuest, past) - corrected.during(viaTrust|byGuest, past)
+	return max(byFinance, 0), max(byGuests, 0)
+}
+
+func (s Stay) during(routes route, nights marketplace.Range) (sum marketplace.Pence) {
+	for _, at := range s.paid(routes, s.priced, s.nights.Clip(nights)) {
+		sum += at.Rent
+	}
+	return sum
 }
 
 // advice says how to leave alone any rent that goes through finance, because it may have been sent.

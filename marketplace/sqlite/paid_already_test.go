@@ -51,3 +51,26 @@ func TestEveryoneIsWarnedWhenPastNightsChangePayer(t *testing.T) {
 		})
 	}
 }
+
+func TestALowerRentSaysWhatHasBeenOverpaid(t *testing.T) {
+	k := newPaidStay(t)
+	lower := func() (notes, script string) {
+		pay := sure(k.lead.WhoPays(t.Context(), k.own))
+		week := sure(k.lead.BookingDetail(t.Context(), k.own)).Week
+		preview := sure(correction.Load(t.Context(), k.lead, m.CorrectBooking{Booking: k.own, Week: week - 14_00, Agreed: true}, pay))
+		return fmt.Sprint(preview.Notes), payment.InSentences(preview.NewShares()...)
+	}
+	notes, script := lower()
+	expect.Lacks(t, notes+script, "finance has", "£6")
+
+	k.do(k.lead, k.rentMonth(k.lead).List) // 3 nights
+	notes, script = lower()
+	expect.Contains(t, notes, "Finance has already been sent £6.00 too much for this stay.")
+	expect.Contains(t, script, "Overpaid: £6")
+
+	k = newPaidStay(t)
+	k.do(k.lead, payment.Set{Booking: k.own, Terms: m.PaymentTerms{Payer: m.PayerGuest}})
+	notes, script = lower()
+	expect.Contains(t, notes, "If the guest has paid for the nights so far, they should get £6.00 back.")
+	expect.Contains(t, script, "Refund: £6 to your guest")
+}

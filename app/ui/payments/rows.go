@@ -71,9 +71,7 @@ func rowsOf(m *payment.Month) (rows []row) {
 		if s.Month != m.Days.From {
 			details = xwidget.Cell{Text: s.Owed.String() + " for " + s.Month.Time().Format("January 2006"), Secondary: s.Calculation}
 		}
-		if s.ToRecover > 0 {
-			details.Secondary, details.Warning = "", s.ToRecover.String()+" to recover"
-		}
+		details = withRecovery(details, s.Sums)
 		rows = append(rows, row{s.Booking, host, xwidget.Cell{Text: s.Guest, Secondary: s.Room}, details, s.Sums})
 	}
 	for _, c := range m.Checks() {
@@ -84,6 +82,19 @@ func rowsOf(m *payment.Month) (rows []row) {
 		}
 	}
 	return rows
+}
+
+// withRecovery explains a row whose To pay is not its rent, because the host was overpaid.
+func withRecovery(details xwidget.Cell, s rentpaid.Sums) xwidget.Cell {
+	switch deducted := s.Owed - s.Paid - s.ToPay; {
+	case s.ToRecover > 0:
+		details.Secondary, details.Warning = "", s.ToRecover.String()+" to recover"
+	case deducted > 0:
+		details.Secondary = s.Owed.String() + ", less " + deducted.String() + " overpaid before"
+	case deducted < 0:
+		details.Secondary = (-deducted).String() + " is deducted from their other rent"
+	}
+	return details
 }
 
 func describe(s rentpaid.Stay, l payment.Line, period string) xwidget.Cell {
@@ -121,7 +132,7 @@ func period(m *payment.Month, booking marketplace.ID) string {
 	if rents == nil {
 		return ""
 	}
-	nights := last.Time().Format("2 January")
+	nights := last.DayAndMonth()
 	if first < last {
 		nights = first.Time().Format("2 to ") + nights
 	}

@@ -3,6 +3,8 @@ package payments
 import (
 	"testing"
 
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"
@@ -18,4 +20,14 @@ func TestAPeriodLeavesOutNightsAndRentsThatWereTakenBack(t *testing.T) {
 		{From: first + 20, Nights: -11, Week: 95_00},
 	}
 	expect.Equal(t, period(month, m.ID{}), "3 to 20 December, £95 a week")
+}
+
+func TestRowsExplainADeduction(t *testing.T) {
+	for want, sums := range map[string]rentpaid.Sums{
+		"£380.72, less £62.14 overpaid before":     {Owed: 380_72, ToPay: 318_58},
+		"£62.14 is deducted from their other rent": {Owed: -62_14},
+		"as usual": {Owed: 380_72, Paid: 80_72, ToPay: 300_00},
+	} {
+		expect.Equal(t, withRecovery(xwidget.Cell{Secondary: "as usual"}, sums).Secondary, want)
+	}
 }

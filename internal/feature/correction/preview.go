@@ -33,6 +33,8 @@ type Preview struct {
 	Waits         bool     // After depends on the other side's answer
 	Notes         []string // what happens next
 	Cautions      []string
+
+	repayments []payment.Row // for the host to hear
 }
 
 // Load previews a correction, or returns its refusal. pay is who pays for the booking now.
@@ -99,10 +101,10 @@ func preview(v marketplace.View, c marketplace.CorrectBooking, pay payment.Stay,
 	if c.Week != 0 && c.Week != r.Week {
 		p.note("The room’s listing still shows " + r.Week.Week() + ".")
 	}
-	if slept, _ := b.SleptBy(now.Date()); byLead && slept > 0 && p.Before.Trust != p.After.Trust {
-		p.note("If these nights have been sent to finance, the next list of rent owed will include the difference.")
+	if slept, _ := b.SleptBy(now.Date()); byLead && slept > 0 {
+		err = p.noteRepayments(v, r.ID, c, pay.Corrected(after, p.After.dates, drafts))
 	}
-	return p, nil
+	return p, err
 }
 
 // AskGuestFirst is empty unless the guest's share rises.
@@ -154,12 +156,12 @@ func totals(b *marketplace.Booking, pay payment.Stay, drafts []marketplace.Draft
 	return t
 }
 
-// NewShares returns who would pay the host, if that changes.
+// NewShares returns who would pay the host, if that changes, and what they would have to give back.
 func (p Preview) NewShares() []payment.Row {
 	if p.After.Nights == 0 || p.Before.Trust == p.After.Trust && p.Before.Guest == p.After.Guest {
 		return nil
 	}
-	return p.After.pay.Rows(payment.ToHost).Payers()
+	return append(p.After.pay.Rows(payment.ToHost).Payers(), p.repayments...)
 }
 
 // Row is one line of a preview.

@@ -35,6 +35,9 @@ func ParseReference(text string) string {
 	return referencePrefix + strings.ToLower(digits)
 }
 
+// HowRecovered tells a host what happens to rent that was overpaid.
+const HowRecovered = "We will deduct this from later rent, or ask you to repay it."
+
 // Sums says what is left of some rent. Owed less Paid always equals ToPay less ToRecover, and those are never negative.
 type Sums struct {
 	Owed, Paid, ToPay, ToRecover marketplace.Pence

@@ -1,0 +1,42 @@
+package correction
+
+import (
+	"slices"
+
+	"settle.example/settle/internal/feature/caution"
+	"settle.example/settle/internal/feature/rentpaid"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
+)
+
+// noteRepayments says what a correction does to rent that has been sent to finance, or that a guest may have paid.
+func (p *Preview) noteRepayments(v marketplace.View, room marketplace.ID, c marketplace.CorrectBooking, after payment.Stay) error {
+	store, ok := marketplace.ViewAs[caution.RentView](v)
+	if !ok {
+		return nil
+	}
+	rent, err := store.HostRent(room)
+	if err != nil {
+		return err
+	}
+	rent = rent.Of(c.Booking)
+	wasSent := slices.ContainsFunc(rent, func(a rentpaid.Amount) bool { return a.State != rentpaid.NotSent })
+	byFinance, byGuests := p.Before.pay.Overpaid(after, rent, marketplace.DateOf(v.Now()))
+	switch {
+	case p.Before.Rent == p.After.Rent && p.Before.Trust == p.After.Trust:
+	case byFinance > 0:
+		p.note("Finance has already been sent " + byFinance.String() + " too much for this stay. The next list of rent owed will correct this.")
+		p.repayments = append(p.repayments, payment.Row{Label: "Overpaid", Value: payment.Pounds(byFinance), Note: rentpaid.HowRecovered})
+	case wasSent:
+		p.note("The next list of rent owed will include any difference for nights that have been sent to finance.")
+	}
+	if byGuests == 0 || c.Week == 0 { // another payer or an early departure has its own words
+		return nil
+	}
+	p.note("If the guest has paid for the nights so far, they should get " + byGuests.String() + " back. Check any rent paid in advance too.")
+	if !after.Terms.ViaTrust {
+		refund := payment.Row{Label: "Refund", Value: payment.Pounds(byGuests), Detail: "to your guest, if they have paid for the nights so far"}
+		p.repayments = append(p.repayments, refund)
+	}
+	return nil
+}

@@ -239,7 +239,7 @@ func (r *reader) describeBedGap(t *text, a *marketplace.ArrivalRow, g marketplac
 		detail = fmt.Sprintf("They left %s early, on %s.", room, r.leftOn(b, a.Arrival).Long())
 	case marketplace.CauseNotCome:
 		return fmt.Sprintf("%s did not arrive on %s", a.Name, b.Dates.From.Long()),
-			"Enter their new arrival date, or record that they are not coming."
+			"Check that they are safe. Then enter their new arrival date, or record that they are not coming."
 	case marketplace.CauseMoved:
 		title = fmt.Sprintf("%s, but their bed is booked from %s", r.sayWhen(t, a), b.WholeStay())
 		if a.At.Date() == b.Dates.From && g.Nights.From < b.Dates.From {

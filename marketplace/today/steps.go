@@ -102,7 +102,7 @@ func (r *reader) stepText(j *marketplace.Journey, s *marketplace.PlannedStep, mo
 		t.title = fmt.Sprintf(callTitles[s.Key], name)
 	}
 	if r.isLongUnheard(j, s) {
-		t.title, t.detail = "Nobody has heard from "+name, "They were due to arrive on "+j.Lands.Date().Long()+"."
+		t.title, t.detail = "Nobody has heard from "+name, "Their arrival date was "+j.Lands.Date().Long()+"."
 	}
 	if s.Key == catchup.First {
 		t.detail = sentences(t.detail, r.whyMissing(j))

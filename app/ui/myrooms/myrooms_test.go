@@ -119,6 +119,10 @@ func TestAStoppedRoomIsNotCalledAvailable(t *testing.T) {
 
 func TestNothingYetSaysWhatToDoFirst(t *testing.T) {
 	d := start(t, &fake{}, all)
+	uitest.Wants(t, d.Page(), "You do not manage any rooms yet")
+
+	d.Person.Roles = marketplace.RoleHost
+	d.Put(myrooms.New(d, &fake{}, all))
 	uitest.Wants(t, d.Page(), "You have not offered a room yet")
 	uitest.Press(t, d, "Offer a room")
 	if d.Routes[0] != ui.To(ui.PageListRoom) {

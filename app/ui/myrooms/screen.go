@@ -157,6 +157,11 @@ func (s *list) show(m listData) {
 
 // emptyState returns what a person without a room sees.
 func (s *list) emptyState() fyne.CanvasObject {
+	if manages(s.desk) {
+		return xwidget.NewCard(xwidget.NewEmptyState(look.IconRooms, "You do not manage any rooms yet",
+			"Rooms appear here if you add them for a host or your trust. Hosts who use Settle manage their own.",
+			buttonTo(s.desk, xwidget.Primary, "Add a room", ui.AddRoom())))
+	}
 	return xwidget.NewCard(xwidget.NewEmptyState(look.IconRooms, "You have not offered a room yet",
 		"Colleagues from overseas need somewhere to stay for their first few weeks. "+
 			"Offering a spare room takes about 3 minutes, and you decide which requests to accept.",

@@ -138,6 +138,9 @@ func (t *approvals) show(text, standing string) fyne.CanvasObject {
 	case len(t.s.safety.approvals) == 0:
 		return xwidget.Middle(xwidget.NewEmptyState(look.IconPeople, "There are no hosts or volunteers yet",
 			"When they have been added, you can record their checks here.", nil))
+	case len(t.rows) == 0 && standing == showWaiting && text == "":
+		return xwidget.Middle(xwidget.NewEmptyState(look.IconCheck, "Nobody is waiting for approval", "Every host and volunteer has been approved.",
+			xwidget.NewButton(xwidget.Secondary, "Show everyone", t.s.clearFilters)))
 	case len(t.rows) == 0:
 		return xwidget.Middle(xwidget.NewEmptyState(look.IconPeople, "No people found", "Check the name, or change the filter.",
 			xwidget.NewButton(xwidget.Secondary, "Show everyone", t.s.clearFilters)))

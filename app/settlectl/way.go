@@ -84,7 +84,8 @@ func showWays(p *paper, ways []marketplace.Way) {
 
 // wayLine asks for a leaving date that nobody has given, because the command would assume today.
 func wayLine(w marketplace.Way) string {
-	if left, ok := w.Do.(marketplace.MarkLeft); ok && w == diary.LeftWay(left.Booking) {
+	left, isDeparture := w.Do.(marketplace.MarkLeft)
+	if undated, _ := (diary.Stay{Booking: left.Booking}).LeftWay(); isDeparture && w == undated {
 		return words(commandLine(left), "--on DATE")
 	}
 	return commandLine(w.Do)

@@ -80,9 +80,9 @@ func addWord(ctx context.Context, src Source, all []Absent, stay rentpaid.Ongoin
 		return all, nil
 	}
 	stay.Guest, stay.Host = cmp.Or(plural.And(b.GuestNames()), b.Guest), cmp.Or(b.HostName, b.RoomTitle)
-	way := marketplace.CorrectionWay(stay.Booking)
-	if b.State == marketplace.StateArrived && len(b.Fold.Guests()) == 1 && !b.Clearance.Stopped {
-		way = diary.LeftWay(stay.Booking)
+	way, isOffered := diary.StayOf(&b.Fold, b.Clearance).LeftWay()
+	if !isOffered {
+		way = marketplace.CorrectionWay(stay.Booking)
 	}
 	return append(all, Absent{stay, probable.Absence{Doubt: probable.DoubtOf(word), Way: way}, word}), nil
 }

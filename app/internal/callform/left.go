@@ -28,11 +28,11 @@ func (f *form) askStillThere() {
 	}, q.Field)
 }
 
-// offerDeparture leaves a shared room to its booking's page. A host who is stopped must not hear of a departure too soon.
 func (f *form) offerDeparture() {
 	stay := f.call.Stay
 	hasArrived := !stay.ArrivedOn.IsZero() || f.movedIn
-	if f.hasLeft && hasArrived && !stay.Shared && !stay.Stopped {
-		ui.WayButton(f.desk, diary.LeftWay(stay.Booking)).OnTapped()
+	way, isOffered := diary.Stay{Booking: stay.Booking, UnderWay: hasArrived, Shared: stay.Shared, Stopped: stay.Stopped}.LeftWay()
+	if f.hasLeft && isOffered {
+		ui.WayButton(f.desk, way).OnTapped()
 	}
 }

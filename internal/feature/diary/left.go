@@ -34,18 +34,34 @@ func (d *desk) isRecorded(t *thread) bool {
 	return !isOpen && b.LeftOn <= said || slices.ContainsFunc(b.GuestsLeft, hadGone)
 }
 
-// LeftWay records a departure that someone has mentioned. It proposes no date, because a wrong one changes the rent.
-func LeftWay(booking marketplace.ID) marketplace.Way {
-	return marketplace.Way{Label: "They have left", Do: marketplace.MarkLeft{Booking: booking}, Open: true}
+// Stay is a booking whose guest is said to have left.
+type Stay struct {
+	Booking                   marketplace.ID
+	UnderWay, Shared, Stopped bool
 }
 
-// mayEndStay leaves a shared room to its booking's page. A host who is stopped must not hear of a departure too soon.
-func (d *desk) mayEndStay(booking marketplace.ID) bool {
+// StayOf returns a booking as a [Stay].
+func StayOf(b *marketplace.Booking, host marketplace.Clearance) Stay {
+	return Stay{b.ID, b.State == marketplace.StateArrived, len(b.Guests()) > 1, host.Stopped}
+}
+
+// LeftWay records the departure, if it may be offered. A shared room is left to its booking's page, and a host who is stopped
+// must not hear of a departure too soon. It proposes no date, because a wrong one changes the rent.
+func (s Stay) LeftWay() (_ marketplace.Way, isOffered bool) {
+	way := marketplace.Way{Label: "They have left", Do: marketplace.MarkLeft{Booking: s.Booking}, Open: true}
+	return way, s.UnderWay && !s.Shared && !s.Stopped
+}
+
+// stay is zero if the booking cannot be read.
+func (d *desk) stay(booking marketplace.ID) Stay {
 	room, err := d.view.RoomOfBooking(booking)
 	if !d.found(err) {
-		return false
+		return Stay{}
 	}
 	b, ok := room.BookingByID(booking)
 	clearance, err := room.Clearance(d.view)
-	return ok && d.found(err) && !clearance.Stopped && b.State == marketplace.StateArrived && len(b.Guests()) == 1
+	if !ok || !d.found(err) {
+		return Stay{}
+	}
+	return StayOf(b, clearance)
 }

@@ -30,7 +30,7 @@ type Note struct {
 	others     []Reader // who an open reminder can be handed to
 	isQuote    bool
 	isRecorded bool // see [HasLeft]
-	mayEndStay bool // likewise
+	stay       Stay // likewise
 }
 
 // Change is something that was done to a reminder.
@@ -50,7 +50,9 @@ func (d *desk) note(t *thread) Note {
 	}
 	n.isQuote, n.Email = t.Fields[fieldQuotes] != "", t.email()
 	n.Left, n.isRecorded = t.id(fieldLeft), d.isRecorded(t)
-	n.mayEndStay = !n.Left.IsZero() && d.mayEndStay(n.Left)
+	if !n.Left.IsZero() {
+		n.stay = d.stay(n.Left)
+	}
 	n.Done = n.Done || n.isRecorded
 	if s.isRoom {
 		n.AboutName = t.Fields[fieldQuotes]
@@ -135,8 +137,8 @@ func (n *Note) Ways() []marketplace.Way {
 		return []marketplace.Way{{Label: "Reopen", Do: MarkDone{Note: n.ID, Reopen: true}}}
 	}
 	ways := []marketplace.Way{{Label: "Mark as done", Do: MarkDone{Note: n.ID}}}
-	if n.mayEndStay {
-		ways = slices.Insert(ways, 0, LeftWay(n.Left))
+	if way, isOffered := n.stay.LeftWay(); isOffered {
+		ways = slices.Insert(ways, 0, way)
 	}
 	if !n.Due.IsZero() {
 		ways = append(ways, marketplace.Way{Label: "Change date", Do: PutOff{Note: n.ID}, Open: true})

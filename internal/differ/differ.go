@@ -1,4 +1,4 @@
-// Package differ decides which value stays when two records are merged.
+// Package differ tells a typing slip from another word, and decides which value stays when two records are merged.
 //
 // An unknown value never replaces a known one. Known values that differ are recorded, so that the window can ask
 // which to keep and settlectl can name the one that it drops.

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"unicode"
 
+	"settle.example/settle/internal/differ"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/written"
 )
@@ -114,15 +115,8 @@ func nearly(a, b string) bool {
 	if strings.HasPrefix(string(y), string(x)) {
 		return true
 	}
-	before := 0
-	for before < len(x) && x[before] == y[before] {
-		before++
-	}
-	after := 0
-	for after < len(x)-before && x[len(x)-1-after] == y[len(y)-1-after] {
-		after++
-	}
-	return len(x) > 3 && len(y)-before-after <= 2
+	_, longer := differ.Middles(x, y)
+	return len(x) > 3 && len(longer) <= 2
 }
 
 // sameContact reports whether both have the same unique e-mail or telephone.

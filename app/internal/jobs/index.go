@@ -6,6 +6,8 @@ import (
 	"math"
 	"slices"
 	"strings"
+
+	"settle.example/settle/internal/differ"
 )
 
 // Index searches jobs, pages and help. Its zero value is empty.
@@ -70,7 +72,7 @@ func (x *Index) meant(term string) string {
 	}
 	i := slices.IndexFunc(x.spelt, func(word string) bool { return strings.HasPrefix(word, term) })
 	if i < 0 && len(term) > 4 {
-		i = slices.IndexFunc(x.spelt, func(word string) bool { return word[0] == term[0] && isSlip(word, term) })
+		i = slices.IndexFunc(x.spelt, func(word string) bool { return word[0] == term[0] && differ.AtMostSlip(word, term) })
 	}
 	if i < 0 {
 		return term

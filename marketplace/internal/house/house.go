@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode"
 
+	"settle.example/settle/internal/differ"
 	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace/written"
 )
@@ -56,7 +57,7 @@ func Same(one, other string) bool {
 	a, b := parse(one), parse(other)
 	whole := a.inward != "" && b.inward != ""
 	switch {
-	case !within(a.numbers, b.numbers, sameButForSwap):
+	case !within(a.numbers, b.numbers, differ.AtMostSwap):
 		return false
 	case whole && !sameButForSlip(a.outcode+a.inward, b.outcode+b.inward):
 		return false
@@ -79,24 +80,7 @@ func within(a, b []string, same func(x, y string) bool) bool {
 	return true
 }
 
-func sameButForSwap(a, b string) bool {
-	a, b = difference(a, b)
-	return a == b || len(a) == 2 && b == a[1:]+a[:1]
-}
-
-// sameButForSlip also allows one wrong, missing or extra letter.
+// sameButForSlip only allows a swap in a word of 2 letters, because one other letter is half of it.
 func sameButForSlip(a, b string) bool {
-	x, y := difference(a, b)
-	return sameButForSwap(a, b) || max(len(a), len(b)) > 2 && len(x) <= 1 && len(y) <= 1
-}
-
-// difference removes the start and end that two words share.
-func difference(a, b string) (string, string) {
-	for a != "" && b != "" && a[0] == b[0] {
-		a, b = a[1:], b[1:]
-	}
-	for a != "" && b != "" && a[len(a)-1] == b[len(b)-1] {
-		a, b = a[:len(a)-1], b[:len(b)-1]
-	}
-	return a, b
+	return differ.AtMostSwap(a, b) || max(len(a), len(b)) > 2 && differ.AtMostSlip(a, b)
 }

@@ -124,7 +124,7 @@ func (b *Booking) waysToMove(v View, to *Booking) []Way {
 	}
 	shorten := ProposeChange{Booking: b.ID, Side: SideGuest, Dates: Range{b.Dates.From, to.Dates.From}}
 	label := "Propose the leaving date"
-	if NightOf(lands) > b.Dates.From+1 { // one spare night may be on purpose
+	if landsLate(b.Dates.From, lands) {
 		shorten.Dates.From, label = NightOf(lands), "Propose new dates"
 	}
 	return []Way{confirm, {Label: label, Do: shorten, Replaces: b.Dates}}

@@ -37,7 +37,7 @@ func (n *Notice) NeedsNewDates() bool {
 	if n.Room.IsZero() || n.Call == "" || n.Key.Kind != kindMoved || len(n.Changes) > 0 || len(n.landings()) > 1 {
 		return false
 	}
-	return !n.FirstNight.Kept && marketplace.NightOf(n.Lands) != n.Dates.From && n.Lands.Date() != n.Dates.From
+	return n.FirstNight.Undecided || n.Lands.Date() < n.Dates.From
 }
 
 // DatesScript asks a host for dates that have not been saved, or to keep the present ones.
@@ -100,7 +100,7 @@ func (n *Notice) laterCheck() []string {
 	if cmp.Or(b.OldestCheck(), b.ConfirmedAt.Date()) >= from {
 		return nil
 	}
-	return []string{"Do the right to rent check on or after " + dayAndMonth(from) + "."}
+	return []string{"Do the right to rent check on or after " + from.DayAndMonth() + "."}
 }
 
 // ToldTerms is [Agreement.Told] for a call that gave only the dates and money, and perhaps the landing.

@@ -9,6 +9,8 @@ import (
 
 const askForContact = " Ask the recruitment lead to put you in touch."
 
+const agreeHowLong = " You agree together how long to continue."
+
 const numberForDriver = " If we have your colleague’s phone number, we will call you with it before the flight."
 
 // duties tells someone who may never open Settle what the help involves, and how to get what this email does not contain.
@@ -18,6 +20,10 @@ func (n *Notice) duties() (text string) {
 	switch {
 	case n.Help == marketplace.OfferBuddy && (asks || confirms):
 		text = fmt.Sprintf(" A buddy helps a new colleague settle in, by getting in touch once a week for %d weeks.", marketplace.BuddyDays/7)
+	case n.Help == marketplace.OfferMentor && (asks || confirms):
+		text = " A mentor meets a colleague from overseas every few weeks, to share their experience of the NHS." + agreeHowLong
+	case n.Help == marketplace.OfferCoach && (asks || confirms):
+		text = " A coach meets a colleague from overseas regularly, to help them plan their career." + agreeHowLong
 	case n.isOpenPickup() && asks:
 		text = " You would take them to where they are staying."
 	case n.Help == marketplace.OfferPickup && asks:
@@ -36,6 +42,8 @@ func (n *Notice) duties() (text string) {
 		return text + askForContact
 	case named:
 		return text
+	case n.UsesSettle && n.Introduction.Version == "" && n.Room.IsZero():
+		return text + " Open Settle to see who you will be helping."
 	case n.UsesSettle && n.Introduction.Version == "":
 		return text + " Open Settle to see who your guest is."
 	case n.Help == marketplace.OfferPickup:

@@ -155,7 +155,13 @@ func (g Given) IsBounce() bool {
 	return mustArrive(g.Key) && g.Outcome == marketplace.NoticeRefused
 }
 
-const guestsName = "Guest’s name"
+// nameLabel only calls someone a guest to their host.
+func (a *Agreement) nameLabel() string {
+	if a.Room.IsZero() {
+		return "Colleague’s name"
+	}
+	return "Guest’s name"
+}
 
 // guestLines returns the details, a line each. It is empty unless the store has added them.
 func (a *Agreement) guestLines(byPhone bool) (all []string) {
@@ -165,7 +171,7 @@ func (a *Agreement) guestLines(byPhone bool) (all []string) {
 		}
 	}
 	for _, g := range a.Introduction.Guests {
-		if add(guestsName, g.Name); a.isOpenPickup() {
+		if add(a.nameLabel(), g.Name); a.isOpenPickup() {
 			g.Flight = cmp.Or(g.Flight, "not known yet")
 		}
 		if g.People > 1 {

@@ -32,7 +32,8 @@ func (n Notice) Wordings() string {
 		n.checkIsOpen = false
 		rows := n.rows()
 		heading, steps := n.stepsForHost()
-		all = append(all, "Arrives: "+rows.Arrives.Value, "Leaves: "+rows.Leaves.Value, layout.Email{{Text: heading, Steps: steps}}.Text(),
+		asSent := layout.Email{{Text: heading, Steps: joinAsks(steps)}, {Steps: steps}} // 0.11.0 does not join them
+		all = append(all, "Arrives: "+rows.Arrives.Value, "Leaves: "+rows.Leaves.Value, asSent.Text(),
 			"1. "+agreementIsAttached, "2. "+agreementIsAttached)
 	}
 	return stepNumber.ReplaceAllString(strings.Join(all, "\n"), "$1 $2\n$2") + "\n"
@@ -56,7 +57,7 @@ func (n *Notice) wordingsBeforeLayout() block {
 	booked := n.Dates.From - marketplace.RightToRentWindow(n.Since.Date())
 	text := strings.Join(terms, "\n")
 	return append(b, text, strings.ReplaceAll(text, "(was ", "(instead of "), // as 0.7.0 puts it
-		"Do this on or after "+booked.Long()+", and keep a dated copy.", "Rent still counts from "+dayAndMonth(n.Dates.From)+".")
+		"Do this on or after "+booked.Long()+", and keep a dated copy.", "Rent still counts from "+n.Dates.From.DayAndMonth()+".")
 }
 
 //go:embed quoted.txt
@@ -86,6 +87,10 @@ func (n *Notice) earlierWordings() block {
 		b.add(n.landingLabel(), n.landing())
 	}
 	if n.Room.IsZero() {
+		for _, g := range n.Introduction.Guests { // up to 0.11.0
+			b.add("Guest’s name", typed(g.Name))
+		}
+		b = append(b, "Open Settle to see who your guest is.")
 		b.add("Type of help", n.Help.Label())
 		b.add("Address", n.whereTheAddressIs())
 		return b

@@ -60,11 +60,12 @@ func (s *section) compose(replyTo string, now marketplace.Instant) layout.Email 
 	}
 	heading, opening := s.opening()
 	if strings.Contains(heading, n.onlyGuest()) {
-		who = slices.DeleteFunc(who, func(line string) bool { return line == guestsName+": "+n.onlyGuest() })
+		who = slices.DeleteFunc(who, func(line string) bool { return line == n.nameLabel()+": "+n.onlyGuest() })
 	}
 	advice = slices.DeleteFunc(addNew(advice, slices.Clone(s.advice)), func(line string) bool {
 		return slices.Contains(first, line) || slices.Contains(steps.Steps, line)
 	})
+	steps.Steps = joinAsks(steps.Steps)
 	return slices.Concat(
 		layout.Email{{Heading: heading}, {Text: opening}, {Terms: n.termRows(who)}},
 		layout.Paragraphs(first...),

@@ -42,10 +42,10 @@ func (n *Notice) termRows(who block) []layout.Row {
 	case !n.withholdsTerms():
 		rows := n.rows()
 		if rows.Arrives.Detail != "" {
-			rows.Arrives.Detail = "(was " + dayAndMonth(n.Dates.From) + ")"
+			rows.Arrives.Detail = "(was " + n.Dates.From.DayAndMonth() + ")"
 		}
 		if rows.Leaves.Detail != "" {
-			rows.Leaves.Detail = "(was " + dayAndMonth(n.Dates.To) + ")"
+			rows.Leaves.Detail = "(was " + n.Dates.To.DayAndMonth() + ")"
 		}
 		for i := range who { // the row above has the day
 			who[i] = strings.Replace(who[i], "Flight lands: "+rows.Days.Booked.From.Long()+", ", "Flight lands: ", 1)
@@ -93,7 +93,7 @@ func afterNights(detail string) string {
 func inLayout(rows ...payment.Row) (all []layout.Row) {
 	for _, row := range rows {
 		if row != (payment.Row{}) {
-			all = append(all, layout.Row(row))
+			all = append(all, row)
 		}
 	}
 	return all

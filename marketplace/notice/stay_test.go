@@ -52,7 +52,7 @@ func TestAConfirmationSaysWhoIsComingAndWhatToDo(t *testing.T) {
 	phrases{
 		"a host":         {[]edit{expectsAda}, "Ada Guest is coming on Wednesday 7 July."},
 		"a later flight": {[]edit{expectsAda, func(a *notice.Agreement) { a.Lands += 48 * hour }}, "Guest’s name: Ada Guest"},
-		"the trust pays": {[]edit{expectsAda, paidBy(m.PayerTrust, 0)}, "1. Ask us how to give finance your bank details"},
+		"the trust pays": {[]edit{expectsAda, paidBy(m.PayerTrust, 0)}, "1. Ask us for your guest’s number and arrival time. Also ask how to give finance"},
 		"a tenant":       {[]edit{expectsAda, tenant}, "Take no rent until you have both signed"},
 		"a driver":       {[]edit{expectsAda, pickup}, "You are meeting Ada Guest on Thursday 17 June."},
 	}.check(t, emailText)

@@ -2,6 +2,7 @@ package notice
 
 import (
 	"slices"
+	"strings"
 
 	"settle.example/settle/marketplace"
 )
@@ -10,6 +11,7 @@ const (
 	agreeMeetingPoint = "Before the day, agree the meeting point with the recruitment lead."
 	greetByName       = "Greet the guest by name, because we tell them not to go with a driver who does not know it."
 	giveBankDetails   = "Ask us how to give finance your bank details."
+	askForAgreement   = "Ask us for your lodger agreement."
 )
 
 // steps lists what a confirmed host or driver has to do.
@@ -31,7 +33,7 @@ func (a *Agreement) stepsForHost() (heading string, steps []string) {
 	} else if a.hasAgreement {
 		steps = append(steps, agreementIsAttached)
 	} else if a.takesLodgers {
-		steps = append(steps, "Ask us for your lodger agreement.")
+		steps = append(steps, askForAgreement)
 	}
 	if a.isPaidByFinance() {
 		steps = append(steps, giveBankDetails)
@@ -40,6 +42,28 @@ func (a *Agreement) stepsForHost() (heading string, steps []string) {
 		steps = append(steps, askForNumber)
 	}
 	return "What to do:", steps
+}
+
+// joinAsks makes one step of all that a host has to ask for, because that is one call.
+func joinAsks(steps []string) []string {
+	var asks []string
+	switch agreement, number := slices.Contains(steps, askForAgreement), slices.Contains(steps, askForNumber); {
+	case agreement && number:
+		asks = block{"Ask us for your lodger agreement, and your guest’s number and arrival time."}
+	case agreement:
+		asks = block{askForAgreement}
+	case number:
+		asks = block{askForNumber}
+	default:
+		return steps
+	}
+	if slices.Contains(steps, giveBankDetails) {
+		asks = append(asks, "Also ask how to give finance your bank details.")
+	}
+	isAsk := func(step string) bool {
+		return step == askForAgreement || step == askForNumber || step == giveBankDetails
+	}
+	return append(slices.DeleteFunc(slices.Clone(steps), isAsk), strings.Join(asks, " "))
 }
 
 // welcomesHost reports whether this is the first that a host hears of the confirmation, so it has to say what to do.

@@ -24,34 +24,34 @@ func (n *Notice) withDate(event string) string {
 	case marketplace.TaskAnswerChange:
 		return event + n.changeInSubject()
 	case kindChangeMade:
-		return event + ": " + dayAndMonth(n.Dates.From) + " to " + dayAndMonth(n.Dates.To) + n.ifRepeated()
+		return event + ": " + n.Dates.From.DayAndMonth() + " to " + n.Dates.To.DayAndMonth() + n.ifRepeated()
 	case kindMoved:
 		return event + ": " + marketplace.LandingWords(n.Lands, "2 January") + n.ifRepeated()
 	case marketplace.TaskAnswerRequest, marketplace.TaskAnswerPairing:
 		if !n.Meeting.IsZero() {
-			return event + " on " + dayAndMonth(n.firstDay())
+			return event + " on " + n.firstDay().DayAndMonth()
 		}
-		return event + " from " + dayAndMonth(n.firstDay())
+		return event + " from " + n.firstDay().DayAndMonth()
 	case kindConfirmed, kindCancelled, kindWithdrawn, kindIntroduction:
 		if !n.endsMovedPickup() {
-			return event + ": " + dayAndMonth(n.firstDay()) + n.ifRepeated()
+			return event + ": " + n.firstDay().DayAndMonth() + n.ifRepeated()
 		}
 	case kindTerms:
 		if n.Room.IsZero() {
-			return event + " to " + dayAndMonth(n.Arrives) + n.ifRepeated()
+			return event + " to " + n.Arrives.DayAndMonth() + n.ifRepeated()
 		}
 	}
-	return event + cmp.Or(n.ifRepeated(), ", updated "+dayAndMonth(n.arose.Date()))
+	return event + cmp.Or(n.ifRepeated(), ", updated "+n.arose.Date().DayAndMonth())
 }
 
 func (n *Notice) changeInSubject() string {
 	switch next := cmp.Or(n.change.Dates, n.Dates); {
 	case next.From != n.Dates.From:
-		return " to start on " + dayAndMonth(next.From)
+		return " to start on " + next.From.DayAndMonth()
 	case next.To != n.Dates.To:
-		return " to end on " + dayAndMonth(next.To)
+		return " to end on " + next.To.DayAndMonth()
 	}
-	return "'s rent from " + dayAndMonth(max(n.Dates.From, cmp.Or(n.change.RentFrom, n.change.Asked.Date())))
+	return "'s rent from " + max(n.Dates.From, cmp.Or(n.change.RentFrom, n.change.Asked.Date())).DayAndMonth()
 }
 
 // ifRepeated tells a notice from an earlier one of its kind.
@@ -71,5 +71,3 @@ func (n *Notice) firstDay() marketplace.Date {
 	}
 	return max(n.Arrives, cmp.Or(n.AskedAt, n.Since).Date())
 }
-
-func dayAndMonth(d marketplace.Date) string { return d.Time().Format("2 January") }

@@ -1,9 +1,6 @@
 package notice
 
 import (
-	"slices"
-	"strings"
-
 	"settle.example/settle/marketplace"
 )
 
@@ -46,14 +43,10 @@ func (n *Notice) HowToContact() (verb, at string) {
 // ContactLabel is the button that opens the call: "Phone Hazel".
 func (n *Notice) ContactLabel() string {
 	verb, _ := n.HowToContact()
-	switch given, _, _ := strings.Cut(n.Name, " "); {
-	case n.OfTrust || given == "":
+	if n.OfTrust || n.Name == "" {
 		return "View request"
-	case slices.Contains([]string{"Dr", "Mr", "Mrs", "Ms", "Miss", "Mx", "Prof"}, strings.TrimSuffix(given, ".")):
-		return verb + " " + n.Name
-	default:
-		return verb + " " + given
 	}
+	return verb + " " + GivenName(n.Name)
 }
 
 // Jobs lists the guests' jobs, as far as a request may give them.

@@ -102,12 +102,12 @@ func (p *Pack) bill() (all layout.Email) {
 		rows := s.pay.Rows(payment.ToGuest)
 		terms := []layout.Row{{Label: "Your room", Value: rows.Nights.String()}}
 		if rows.Guest != (payment.Row{}) {
-			terms = append(terms, layout.Row(rows.Rent))
+			terms = append(terms, rows.Rent)
 		} else if s.pay.Recorded() && !mayPayRent(s) {
 			rows.Trust = payment.Row{Label: "You pay", Value: "No rent"}
 		}
 		for _, row := range rows.Payers() {
-			terms = append(terms, layout.Row(row))
+			terms = append(terms, row)
 		}
 		all = append(all, layout.Part{Terms: terms}, layout.Part{Text: s.openPayment()})
 		if rows.Days.Undecided {

@@ -24,7 +24,7 @@ var (
 	figure = regexp.MustCompile(`\d{2,5}( \d{3,6}){1,2}|\d+([.,:]\d+)*|\b((Mon|Tues|Wednes|Thurs|Fri|Satur|Sun)day|` +
 		`January|February|March|April|May|June|July|August|September|October|November|December)\b`)
 	// namesInLine has a group for each place where Settle writes the name of a person, flight, place or room.
-	namesInLine = regexp.MustCompile(`(?:Guest|Guest[’']s name|Flight number|Terminal|Going to|` +
+	namesInLine = regexp.MustCompile(`(?:Guest|(?:Guest|Colleague)[’']s name|Flight number|Terminal|Going to|` +
 		`You are meeting|You can phone|\d:\d\d at)[:\s*]+(` + someName + `(?: \([A-Z]{3}\))?)|` +
 		`Recruitment lead:\s*(` + someName + `)|(` + someName + `) is coming on|\d \((` + someName + `)\)|move into "([^"\n]*)"`)
 	signedBy = regexp.MustCompile(`Recruitment lead:\s*(` + someName + `)`)

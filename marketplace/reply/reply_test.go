@@ -33,6 +33,8 @@ func TestOnlyAPlainAnswerCounts(t *testing.T) {
 			"Yes\n\nOn Mon, 4 Jan 2027 at 09:00, Settle <\ns@example.org> wrote:\n\n> Reference: REF",
 			"On 4 Jan 2027, at 09:00, Settle wrote:\n> Reference: REF\n\nYes",
 			"Yes\n\nGet Outlook for iOS<https://aka.ms/o0ukef>\n________________\nFrom: Settle <s@example.org>\nSent: Monday\n\n" + quoted,
+			"Yes\n\nOn 1/4/27 09:00, Rooms team wrote:\n> Accept <mailto:leads@example.org? \n> subject=Accept%20%28REF%29> \t\tDecline \n" +
+				"> <mailto:leads@example.org?subject=Decline%20%28REF%29> \t\n> \n> Reference: REF", // Thunderbird
 			"Yes\n-----Original Message-----\nFrom: Settle\n" + quoted,
 			"This message originated from outside of NHSmail. Please do not click links or open\nattachments unless you know it is safe.\n\nYes",
 			"Yes\n\nKind regards\n\nNora Field\nStaff nurse, Ward 5\nTel: 01632 960123 | nora@example.org\n\n*******\n\n" +

@@ -9,6 +9,7 @@ import (
 	"unicode"
 
 	"settle.example/settle/internal/lazy/regexp"
+	"settle.example/settle/marketplace/payment"
 )
 
 // Email is read from the top: a heading that says what happened, the terms, the answer, any steps and who to contact.
@@ -26,7 +27,7 @@ type Part struct {
 }
 
 // Row is a labelled fact. Its Value is bold.
-type Row struct{ Label, Value, Detail, Note string }
+type Row = payment.Row
 
 // Button starts an email.
 type Button struct{ Label, Link string }

@@ -1,0 +1,73 @@
+package main
+
+import (
+	"slices"
+	"strings"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+// answersCmd shows and notes the questionnaire.
+type answersCmd struct {
+	arrivalArg
+	Buddy      *string `enum:"yes,no" placeholder:"yes|no" help:"Whether they want a buddy."`
+	Contact    *string `placeholder:"HOW" help:"How and when they like to be contacted."`
+	HelpWith   *string `placeholder:"KIND,…" help:"The types of help they want: ${helps}. You can also use --help KIND,… for this."`
+	MatchBy    *string `placeholder:"language,abroad" help:"What they would like to have in common with a volunteer. Enter language (speaks the same language), abroad (has also moved to the UK) or both, separated by a comma."`
+	Motives    *string `placeholder:"TEXT" help:"Their reasons for coming to the UK."`
+	Worries    *string `placeholder:"TEXT" help:"Anything they are worried about."`
+	Companions *string `placeholder:"TEXT" help:"Who is coming with them, now or later."`
+}
+
+// helpWanted rewrites "answers … --help KINDS" to --help-with. The parser keeps --help for itself.
+func helpWanted(args []string) []string {
+	args = slices.Clone(args)
+	for i := slices.Index(args, "answers"); i >= 0 && i < len(args); i++ {
+		if strings.HasPrefix(args[i], "--help=") || args[i] == "--help" && i+1 < len(args) && !strings.HasPrefix(args[i+1], "-") {
+			args[i] = strings.Replace(args[i], "--help", "--help-with", 1)
+		}
+	}
+	return args
+}
+
+// Run notes what is given, and shows all answers.
+func (c *answersCmd) Run(e *env) error {
+	return e.withJourneys([]string{c.Arrival}, func(_ *sqlite.Store, j *marketplace.Journey) ([]marketplace.Command, error) {
+		record := marketplace.RecordAnswers{Arrival: j.Arrival, Texts: map[marketplace.Field]string{}}
+		for field, text := range map[marketplace.Field]*string{
+			marketplace.FieldContactBy: c.Contact, marketplace.FieldHelp: c.HelpWith, marketplace.FieldMotives: c.Motives,
+			marketplace.FieldWorries: c.Worries, marketplace.FieldCompanions: c.Companions, marketplace.FieldMatchBy: c.MatchBy,
+		} {
+			if text != nil {
+				record.Texts[field] = *text
+			}
+		}
+		if c.Buddy != nil {
+			record.Buddy = enumByName(*c.Buddy, marketplace.WishNo)
+		} else if len(record.Texts) == 0 {
+			return nil, nil
+		}
+		return []marketplace.Command{record}, nil
+	}, func(j *marketplace.Journey) error {
+		if !j.MayTick {
+			e.say("You can only see whether they want a buddy. Only leads at %s and the person giving pastoral support can "+
+				"see the other answers.", j.Org)
+		} else if !j.Confidant {
+			e.say("Some answers are private: their worries, their reasons for coming and who is coming with them. "+
+				"Only leads at %s and the person giving pastoral support can see these.", j.Org)
+		}
+		if err := e.warnNotShared(j); err != nil {
+			return err
+		}
+		a := j.Answers
+		out := map[string]any{"arrival": idText(j.Arrival), "buddy": a.Buddy.String(), "help": list(a.Help())}
+		for name, field := range map[string]marketplace.Field{
+			"contact": marketplace.FieldContactBy, "motives": marketplace.FieldMotives, "worries": marketplace.FieldWorries, "companions": marketplace.FieldCompanions,
+			"match_by": marketplace.FieldMatchBy,
+		} {
+			out[name] = a.Texts[field]
+		}
+		return e.answer(out, func(p *paper) { lines(p, a.Pairs()...) })
+	})
+}

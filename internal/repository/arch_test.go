@@ -36,6 +36,13 @@ const (
 	letterrows = "~/marketplace/internal/letterrows"
 )
 
+func features(names ...string) (all []string) {
+	for _, name := range names {
+		all = append(all, "~/internal/feature/"+name)
+	}
+	return all
+}
+
 var rules = []rule{
 	{
 		from: []string{"~"}, only: []string{"std", "fyne.io/...", "github.com/go-gl/glfw/...", "~/app"},
@@ -65,7 +72,15 @@ var rules = []rule{
 		why:   "the market decides what is true; how that is stored, sent and shown is decided elsewhere",
 	},
 	{
-		from: []string{"~/marketplace/sqlite/..."}, only: []string{"std", plural, fit, "~/internal/commute", "~/internal/household", "~/internal/feature/backupplan", "~/internal/feature/caution", "~/internal/feature/delivery", "~/internal/feature/diary", "~/internal/feature/giveaway", "~/internal/filekind", "~/internal/feature/history", "~/internal/feature/lookup", "~/internal/feature/movedin", "~/internal/feature/news", "~/internal/feature/older", "~/internal/feature/outing", "~/internal/outbox", "~/internal/rename", "~/internal/synced", "~/internal/feature/probable", "~/internal/feature/rentpaid", "~/internal/feature/roomsearch", "~/internal/feature/roster", "~/internal/feature/shortage", "~/internal/feature/support", "~/internal/feature/waiting", "~/assets", "~/marketplace/...", "~/sync/oplog", "~/sync/identity", sqlite, "golang.org/x/sys/...", "golang.org/x/image/...", "golang.org/x/text/...", "github.com/klauspost/compress/..."},
+		from: []string{"~/marketplace/sqlite/..."},
+		only: slices.Concat([]string{
+			"std", plural, fit, "~/assets", "~/marketplace/...", "~/sync/oplog", "~/sync/identity",
+			"~/internal/commute", "~/internal/household", "~/internal/filekind", "~/internal/outbox", "~/internal/rename", "~/internal/synced",
+			sqlite, "golang.org/x/sys/...", "golang.org/x/image/...", "golang.org/x/text/...", "github.com/klauspost/compress/...",
+		}, features(
+			"backupplan", "caution", "delivery", "diary", "giveaway", "history", "lookup", "movedin", "news", "older", "outing",
+			"probable", "rentpaid", "roomsearch", "roster", "shortage", "support", "waiting",
+		)),
 		why: "the store keeps the log and its projections, signs and seals what it writes: it knows the market with its reference data, the log's bytes and the keys, no window and no network",
 	},
 	{

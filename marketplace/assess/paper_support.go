@@ -51,26 +51,38 @@ func (c *Cover) orgsWith(is func(Share) bool) []string {
 	})
 }
 
-// supportRisk has the same words for every organisation, because a share that only may be low can be the lowest.
+// supportRisk names the organisations whose support is low in the period, and then any others that are low over a year.
 func (b *paper) supportRisk() risk {
-	r, low := risk{topic: "Support", major: true, subject: "support for arrivals"}, "low"+b.unlessExact(", or may be,")
+	r, low := risk{topic: "Support", major: true, subject: "support for arrivals"}, b.lowWords()
 	orgs := b.cover.orgsWith(Share.isRisk)
-	inYear := slices.DeleteFunc(b.year.orgsWith(Share.isRisk), func(org string) bool { return slices.Contains(orgs, org) })
-	if slices.ContainsFunc(slices.Concat(b.cover.Orgs, b.year.Orgs), b.mayBeLowOnBeds) {
-		low = "low, or may be,"
+	if len(orgs) > 0 {
+		r.facts = append(r.facts, "Recorded support is "+low+" at "+b.withLowSteps(orgs)+".")
 	}
-	slices.SortStableFunc(orgs, func(x, y string) int { return b.cover.lowSteps(y) - b.cover.lowSteps(x) })
-	var names []string
-	for _, org := range orgs {
-		names = append(names, b.Name(org)+" ("+plural.Of(b.cover.lowSteps(org), "step")+")")
-	}
-	if names != nil {
-		r.facts = append(r.facts, "Recorded support is "+low+" at "+plural.And(names)+".")
-	}
-	if len(inYear) > 0 { // a quarter has so few arrivals that it can hide the weakest trust
-		r.facts = append(r.facts, "Over the 12 months to "+(b.periods.now.To-1).Long()+", recorded support is "+low+" at "+b.allNames(inYear)+".")
+	// A quarter has so few arrivals that it can hide the weakest trust.
+	isNamed := func(org string) bool { return slices.Contains(orgs, org) }
+	if others := slices.DeleteFunc(b.year.orgsWith(Share.isRisk), isNamed); len(others) > 0 {
+		lastDay := b.periods.now.To - 1
+		r.facts = append(r.facts, "Over the 12 months to "+lastDay.Long()+", recorded support is "+low+" at "+b.allNames(others)+".")
 	}
 	return r
+}
+
+// lowWords are the same for every organisation, because a share that only may be low can be the lowest.
+func (b *paper) lowWords() string {
+	if slices.ContainsFunc(slices.Concat(b.cover.Orgs, b.year.Orgs), b.mayBeLowOnBeds) {
+		return "low, or may be,"
+	}
+	return "low" + b.unlessExact(", or may be,")
+}
+
+// withLowSteps names organisations, starting with the one that is low on most steps.
+func (b *paper) withLowSteps(orgs []string) string {
+	mostFirst := func(x, y string) int { return b.cover.lowSteps(y) - b.cover.lowSteps(x) }
+	var names []string
+	for _, org := range slices.SortedStableFunc(slices.Values(orgs), mostFirst) {
+		names = append(names, b.Name(org)+" ("+plural.Of(b.cover.lowSteps(org), "step")+")")
+	}
+	return plural.And(names)
 }
 
 // mayBeLowOnBeds is about the one share that an internal paper does not give exactly.

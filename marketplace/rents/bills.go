@@ -9,18 +9,10 @@ import (
 // Amounts outside this range are typing mistakes, such as pounds given as pence.
 const leastBills, mostBills = marketplace.Pence(1_00), marketplace.Pence(100_00)
 
-// setServices keeps the sums of the version before. The sum for bills only follows the built-in averages that it suits.
+// setServices decides the sums that are added to the cap for bills and meals.
 func (p *Proposal) setServices(c Change, base *marketplace.Cap) error {
-	formerBills, next := marketplace.PublishedServices(frozenDay).Bills, &p.Cap.Services
-	onlyAddsAreas := c.AllAreas && c.Percent == 0 && c.Bills == nil && len(base.Areas) > 0
-	switch hasSums := base.Services != (marketplace.Services{}); {
-	case (c.BuiltIn || c.Newer) && CautionFor(base) != "" && (!hasSums || base.Services.Bills == formerBills):
-		*next = marketplace.PublishedServices(c.From)
-	case hasSums, onlyAddsAreas:
-		*next = base.Services
-	case CautionFor(base) != "":
-		next.Bills = formerBills
-	}
+	next := &p.Cap.Services
+	*next = servicesAfter(c, base, *next)
 	if c.Bills != nil {
 		if *c.Bills != 0 && (*c.Bills < leastBills || *c.Bills > mostBills) {
 			return invalid("bills", "The amount for bills must be £0, or between %s and %s. You entered %s.", leastBills, mostBills.Week(), *c.Bills)
@@ -31,6 +23,25 @@ func (p *Proposal) setServices(c Change, base *marketplace.Cap) error {
 		p.describeBills(base)
 	}
 	return nil
+}
+
+// servicesAfter keeps the sums of the version before. The sum for bills has to suit the averages, so it only changes when
+// the frozen estimates are replaced. usual is for a cap that has no sums yet.
+func servicesAfter(c Change, base *marketplace.Cap, usual marketplace.Services) marketplace.Services {
+	frozenBills := marketplace.PublishedServices(frozenDay).Bills
+	wasFrozen, hadSums := CautionFor(base) != "", base.Services != (marketplace.Services{})
+	replacesFrozen := wasFrozen && (c.BuiltIn || c.Newer)
+	choseOwnBills := hadSums && base.Services.Bills != frozenBills
+	onlyAddsAreas := c.AllAreas && c.Percent == 0 && c.Bills == nil && len(base.Areas) > 0
+	switch {
+	case replacesFrozen && !choseOwnBills:
+		return marketplace.PublishedServices(c.From)
+	case hadSums, onlyAddsAreas:
+		return base.Services
+	case wasFrozen:
+		usual.Bills = frozenBills
+	}
+	return usual
 }
 
 func (p *Proposal) describeBills(base *marketplace.Cap) {

@@ -134,8 +134,13 @@ func TestPDFOfAVeryWideTable(t *testing.T) {
 	}
 	table.Rows = [][]report.Cell{row, row}
 	_, drawn := pages(t, report.Report{Title: "Wide", Sections: []report.Section{{Table: table}}})
-	if len(drawn) == 0 {
-		t.Error("nothing is drawn")
+	all := bytes.Join(drawn, nil)
+	expect.Equal(t, bytes.Count(all, drawnText("C")), 30*len(drawn), "every page has each heading, however it is wrapped")
+	expect.Equal(t, bytes.Count(all, drawnText("…")), 2*30, "every cell is drawn, and shows that it is cut short")
+	for _, at := range regexp.MustCompile(`BT (-?[\d.]+) (-?[\d.]+) Td`).FindAllSubmatch(all, -1) {
+		x, err := strconv.ParseFloat(string(at[1]), 64)
+		expect.NoError(t, err)
+		expect.Equal(t, x > 0 && x < 842, true, "text starts on the page, which is A4 on its side")
 	}
 }
 

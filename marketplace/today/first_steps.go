@@ -56,10 +56,11 @@ func (r *reader) firstSteps() (all []marketplace.Task) {
 	offer(leads && !done.Arrivals, StepArrivals, "Add the people who are arriving", "Settle will show who needs a bed.")
 	offer(coordinates && !done.Bookings, StepStays, "Is your scheme already running?",
 		"Import your list of past and current stays, so that calendars and reports include them.")
-	backUp := coordinates && alone && (done.Rooms || done.Arrivals) && !r.needsBackup() &&
-		!slices.Contains(done.Hidden, HideSetting(StepBackup))
-		// Turning backups on includes moving the file.
-	offer(done.RecoveryFile != "" && !backUp && !r.rows.Uncopied.Automatic && (!r.sys.Rehearsal || !done.Bookings), StepRecovery,
+	hasRecords, hidBackup := done.Rooms || done.Arrivals, slices.Contains(done.Hidden, HideSetting(StepBackup))
+	backUp := coordinates && alone && hasRecords && !r.needsBackup() && !hidBackup
+	backupMovesFile := backUp || r.rows.Uncopied.Automatic // turning backups on includes moving the recovery file
+	onlyPractising := r.sys.Rehearsal && done.Bookings
+	offer(done.RecoveryFile != "" && !backupMovesFile && !onlyPractising, StepRecovery,
 		"Keep the recovery file somewhere safe", "You will need the file if this computer is lost. "+
 			"Move it somewhere else, such as a USB stick.")
 	offer(coordinates && len(r.sys.Caps) <= capsAtSetup && !done.Bookings, StepCap,

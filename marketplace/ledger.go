@@ -32,6 +32,7 @@ type NightsFilter struct {
 	Offset    int
 	Limit     int
 	Supply    string // see [Stay.SupplyCode]
+	Unnamed   bool   // Stays: titles and guests may be empty, because decrypting names is slow
 }
 
 // NightsRow is one group of the ledger, not yet suppressed. Money is for nights slept.

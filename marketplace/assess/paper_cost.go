@@ -79,7 +79,7 @@ func costIn(ctx context.Context, src costSource, in period, only string) (cost, 
 	if rent, _ := whole.Rent.Number(); rent == 0 { // the cost is hidden or zero if the rent is
 		return cost{amount: whole.Rent, nights: whole.Nights}, nil
 	}
-	stays, err := src.Stays(ctx, marketplace.NightsFilter{From: in.From, To: in.To, GuestOrg: only, Follow: true})
+	stays, err := src.Stays(ctx, marketplace.NightsFilter{From: in.From, To: in.To, GuestOrg: only, Follow: true, Unnamed: true})
 	if err != nil {
 		return cost{}, err
 	}

@@ -7,8 +7,35 @@ import (
 	"settle.example/settle/marketplace"
 )
 
+// keptStays saves decoding every imported stay again for each query of a report.
+type keptStays struct {
+	revision int64
+	since    marketplace.Date
+	stays    []marketplace.Stay
+}
+
 // importedStays returns the finished stays from lists. It may leave out those that ended before a date.
 func (a *asking) importedStays(ctx context.Context, since marketplace.Date) ([]marketplace.Stay, error) {
+	if a.revision == 0 { // within a command
+		return a.readImportedStays(ctx, since)
+	}
+	kept := a.s.imported.Load()
+	if kept == nil || kept.revision != a.revision || kept.since > since {
+		stays, err := a.readImportedStays(ctx, since)
+		if err != nil {
+			return nil, err
+		}
+		kept = &keptStays{a.revision, since, stays}
+		a.s.imported.Store(kept)
+	}
+	copies := slices.Clone(kept.stays)
+	for i := range copies {
+		copies[i].Earlier = slices.Clone(copies[i].Earlier) // see [asking.setAsideUncapped]
+	}
+	return copies, nil
+}
+
+func (a *asking) readImportedStays(ctx context.Context, since marketplace.Date) ([]marketplace.Stay, error) {
 	// A stay is imported after it has ended, so older entries need not be read.
 	earliest := int64(startOf(max(since, marketplace.MinDate))) * 1000 << 16
 	entries, err := entriesWhere(ctx, a.querier, "id IN (SELECT entry FROM statement WHERE kind = ?) AND +clock >= ?",

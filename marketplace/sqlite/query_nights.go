@@ -65,6 +65,9 @@ func (s *Store) Stays(ctx context.Context, f marketplace.NightsFilter) ([]market
 			return cmp.Or(cmp.Compare(firstNight(x), firstNight(y)), slices.Compare(x.Booking[:], y.Booking[:]))
 		})
 		stays = pageOf(stays, f.Limit, f.Offset)
+		if f.Unnamed && a.mask == nil { // describing also hides who stayed from someone who is kept from them
+			return nil
+		}
 		return a.describe(ctx, stays)
 	})
 	return stays, err

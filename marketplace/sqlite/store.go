@@ -79,6 +79,7 @@ type Store struct {
 	keptFolds   cache[marketplace.ID, keptFold]
 	rentChanges cache[rentChangesKey, keptRentChanges]
 	guestNights cache[string, keptNights] // by organisation
+	imported    atomic.Pointer[keptStays]
 	removals    atomic.Pointer[knownRemovals]
 	rechecks    atomic.Pointer[sharedRechecks]
 	safety      atomic.Pointer[safetyCache]

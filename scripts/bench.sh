@@ -19,7 +19,7 @@ cd "$(dirname "$0")/.."
 
 runs=${RUNS:-3}
 out=${OUT:-docs/bench.md}
-release=0f4e17d4
+release=166fa3c7
 last=.bin/$release # a fixed path keeps its build in Go's cache
 raw=bin/bench.txt
 failed=0
@@ -53,9 +53,10 @@ measure() {
 }
 
 # beside FOLDER PATTERN [FLAG…] runs the last release's benchmarks and these in turn. This version's system is made last.
+# Work that takes a few milliseconds sets more turns, because a busy moment can change its time by half.
 beside() {
   local i
-  for ((i = 0; i < runs; i++)); do
+  for ((i = 0; i < ${turns:-runs}; i++)); do
     SETTLE_BENCH_FOLDER='' SETTLE_BENCH_CHART='' label=Last measure "$last/$1" "${@:2}" -count 1
     rm -rf "${SETTLE_BENCH_FOLDER:-$work/none}" "${SETTLE_BENCH_CHART:-$work/none}"
     measure "$1" "${@:2}" -count 1
@@ -68,8 +69,9 @@ git archive "$release" | tar -x -C "$last"
 go build -C "$last" -o "$work/last-settlectl" ./app/settlectl
 
 data=${DATA:-$work/large} now=${NOW:-2026-11-02T10:00:00Z}
-SETTLE_BENCH_FOLDER=$work/large beside marketplace/sqlite 'AtSize/^(search|nights)'
-beside marketplace/sqlite 'Benchmark(Act|Import|Match|Rebuild)$'
+SETTLE_BENCH_FOLDER=$work/large turns=$((3 * runs)) beside marketplace/sqlite 'AtSize/^(search|nights)'
+turns=$((3 * runs)) beside marketplace/sqlite 'BenchmarkAct$'
+beside marketplace/sqlite 'Benchmark(Import|Match|Rebuild)$'
 measure marketplace/sqlite 'BenchmarkReplies$' -benchtime 1x
 measure marketplace/sqlite 'BenchmarkLetterSpace$' -count 1 -benchtime 1x
 measure app/internal/records 'BenchmarkImportStays$' -benchtime 1x

@@ -24,11 +24,15 @@ func BenchmarkGrowth(b *testing.B) {
 	}
 	b.Run("letters", func(b *testing.B) { measureLetters(b, program) })
 	b.Run("join", func(b *testing.B) { measureJoin(b, program, 3250) })
+	old := os.Getenv("OLD_SETTLECTL")
+	if old != "" {
+		b.Run("imported", func(b *testing.B) { measureImported(b, program, old, 2900) })
+	}
 	if os.Getenv("TRIAL") == "" {
 		return
 	}
 	b.Run("search", func(b *testing.B) { measureSearches(b, program) })
-	if old := os.Getenv("OLD_SETTLECTL"); old != "" {
+	if old != "" {
 		b.Run("booked", func(b *testing.B) { measureBooked(b, program, old) })
 	}
 }
@@ -91,13 +95,29 @@ func measureBedsNeeded(b *testing.B, usual, large computer) {
 func measureBooked(b *testing.B, program, oldProgram string) {
 	old := found(b, oldProgram, leadsEveryone)
 	old.importLists(10)
-	current, bundle := old.copyFor(program), filepath.Join(b.TempDir(), "all.settle")
+	current := old.copyFor(program)
 	current.bookEveryone()
-	current.run("bundle", "export", bundle)
-	old.run("bundle", "import", bundle)
+	current.shareWith(old)
 	compare(b, "owed", old, current, "owed", "--month=2027-02")
 	compare(b, "today", old, current, "today")
 	compare(b, "packs", old, current, "packs", "--from=2027-02-01", "--to=2027-03-01", "--format=html", "--out", b.TempDir())
+
+	current.now = now.AddDate(1, 0, 0)
+	old.now = current.now
+	current.run("arrived", "--all")
+	current.shareWith(old)
+	compareReports(b, old, current)
+}
+
+func measureImported(b *testing.B, program, oldProgram string, stays int) {
+	old := found(b, oldProgram, leadsEveryone)
+	old.run("import", "stays", pastStays(b, stays))
+	compareReports(b, old, old.copyFor(program))
+}
+
+func compareReports(b *testing.B, old, current computer) {
+	compare(b, "nights", old, current, "report", "nights")
+	compare(b, "board", old, current, "report", "board")
 }
 
 // compare runs a command on both in turn, so that a busy machine slows them alike, and reports medians.

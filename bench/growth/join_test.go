@@ -18,7 +18,7 @@ func measureJoin(b *testing.B, program string, stays int) {
 	founder.run("invite", "--org=RA2", "--person=Sam Example", "--roles=lead", "--records", "--out", invitation)
 	var seconds []float64
 	for b.Loop() {
-		lead := computer{b, program, b.TempDir()}
+		lead := computer{b, program, b.TempDir(), now}
 		seconds = append(seconds, lead.run("join", invitation, "--listen=none", "--no-discover", "--timeout=50ms").Seconds())
 	}
 	slices.Sort(seconds)

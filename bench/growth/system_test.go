@@ -30,10 +30,11 @@ func must[T any](v T, err error) T {
 type computer struct {
 	b            *testing.B
 	program, dir string
+	now          time.Time
 }
 
 func (c computer) command(args ...string) *exec.Cmd {
-	return exec.Command(c.program, append([]string{"--data", c.dir, "--now", now.Format(time.RFC3339), "--json"}, args...)...)
+	return exec.Command(c.program, append([]string{"--data", c.dir, "--now", c.now.Format(time.RFC3339), "--json"}, args...)...)
 }
 
 // run returns the processor time of one command.
@@ -61,19 +62,25 @@ func (c computer) interrupt(after time.Duration, args ...string) time.Duration {
 const leadsEveryone = "coordinator,registrar,lead"
 
 func found(b *testing.B, program, roles string) computer {
-	c := computer{b, program, b.TempDir()}
+	c := computer{b, program, b.TempDir(), now}
 	c.run("found", "--system=Trial", "--org=RA2", "--person=Alex Example", "--roles", roles, "--rehearsal")
 	return c
 }
 
 func (c computer) copyFor(program string) computer {
-	other := computer{c.b, program, c.b.TempDir()}
+	other := computer{c.b, program, c.b.TempDir(), c.now}
 	must(0, os.CopyFS(other.dir, os.DirFS(c.dir)))
 	return other
 }
 
+func (c computer) shareWith(other computer) {
+	bundle := filepath.Join(c.b.TempDir(), "all.settle")
+	c.run("bundle", "export", bundle)
+	other.run("bundle", "import", bundle)
+}
+
 func (c computer) withStore(use func(*sqlite.Store)) {
-	s := must(sqlite.Open(c.b.Context(), c.dir, sqlite.Options{Now: func() time.Time { return now }}))
+	s := must(sqlite.Open(c.b.Context(), c.dir, sqlite.Options{Now: func() time.Time { return c.now }}))
 	use(s)
 	must(0, s.Close())
 }

@@ -51,7 +51,7 @@ BenchmarkRebuild-2 2 2600000000 ns/op
 BenchmarkLastRebuild-2 2 2000000000 ns/op
 BenchmarkRebuild-2 2 2600000000 ns/op
 `
-	expect.Contains(t, tablesFor(t, raw), "| 2.6 s, 1.3 times 0.10.0 **missed** | 1.2 times |")
+	expect.Contains(t, tablesFor(t, raw), "| 2.6 s, 1.3 times 0.11.0 **missed** | 1.2 times |")
 }
 
 func tablesFor(t *testing.T, raw string) string {

@@ -61,11 +61,11 @@ func TestALowerRentSaysWhatHasBeenOverpaid(t *testing.T) {
 		return fmt.Sprint(preview.Notes), payment.InSentences(preview.NewShares()...)
 	}
 	notes, script := lower()
-	expect.Lacks(t, notes+script, "finance has", "£6")
+	expect.Lacks(t, notes+script, "Finance has", "£6")
 
 	k.do(k.lead, k.rentMonth(k.lead).List) // 3 nights
 	notes, script = lower()
-	expect.Contains(t, notes, "Finance has already been sent £6.00 too much for this stay.")
+	expect.Contains(t, notes, "Finance has already been asked to pay £6.00 too much.")
 	expect.Contains(t, script, "Overpaid: £6")
 
 	k = newPaidStay(t)

@@ -29,6 +29,7 @@ type correctionForm struct {
 	parts           map[string]slipPart // by the label of their slip
 	fields          []*xwidget.Field    // of all the parts
 	inputs, outcome *fyne.Container
+	call            *fyne.Container // what to tell the host. It is under the inputs, because the outcome can fill its column
 
 	previews  ui.Latest
 	cautions  []string                   // that outcome shows
@@ -59,6 +60,7 @@ func (s *screen) changeAt(first string) {
 
 func (s *screen) newCorrection(slips []slip) *correctionForm {
 	f := &correctionForm{screen: s, parts: map[string]slipPart{}, inputs: xwidget.VBox(look.Space16), outcome: xwidget.VBox(look.Space8)}
+	f.call = xwidget.VBox(look.Space8)
 	var options []xwidget.Option
 	for _, slip := range slips {
 		f.parts[slip.label] = slip.build(f)
@@ -73,7 +75,7 @@ func (s *screen) newCorrection(slips []slip) *correctionForm {
 }
 
 func (f *correctionForm) open(form ui.ActForm) {
-	questions := xwidget.VBox(look.Space16, f.wrong.WithKey("slip"), f.inputs)
+	questions := xwidget.VBox(look.Space16, f.wrong.WithKey("slip"), f.inputs, f.call)
 	form.Content, form.Fields = []fyne.CanvasObject{xwidget.Columns(2, 400, look.Space24, questions, f.outcome)}, f.fields
 	form.Box = xwidget.WideBox(look.Space16)
 	form.Cancel, form.Command, form.Done = "Cancel", f.command, f.saved
@@ -157,7 +159,7 @@ func (f *correctionForm) preview() {
 		p, err := correction.LoadAssumingArrival(ctx, source, c, pay)
 		return &p, err
 	}, func(p *correction.Preview, err error) {
-		f.outcome.Objects, f.cautions = nil, nil
+		f.outcome.Objects, f.call.Objects, f.cautions = nil, nil, nil
 		switch {
 		case err != nil:
 			f.outcome.Add(xwidget.NewLiveText(xwidget.Strong, marketplace.Sentence(err)))
@@ -183,8 +185,8 @@ func (f *correctionForm) showOutcome(c marketplace.CorrectBooking, p correction.
 	}
 	f.outcome.Add(beforeAndAfter(p))
 	if shares := p.NewShares(); c.Agreed && shares != nil && !f.changesAlone() && !c.Reinstate {
-		f.outcome.Add(bookcall.Script(notice.Script{Opening: "Say: “" + payment.AmendAgreement + "”", Rows: shares}))
-		f.outcome.Add(f.readOut)
+		f.call.Add(bookcall.Script(notice.Script{Opening: "Say: “" + payment.AmendAgreement + "”", Rows: shares}))
+		f.call.Add(f.readOut)
 	}
 }
 

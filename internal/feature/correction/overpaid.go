@@ -10,23 +10,22 @@ import (
 )
 
 // noteRepayments says what a correction does to rent that has been sent to finance, or that a guest may have paid.
-func (p *Preview) noteRepayments(v marketplace.View, room marketplace.ID, c marketplace.CorrectBooking, after payment.Stay) error {
-	store, ok := marketplace.ViewAs[caution.RentView](v)
-	if !ok {
+func (p *Preview) noteRepayments(v marketplace.View, r *marketplace.Room, c marketplace.CorrectBooking, after payment.Stay) error {
+	if p.Before.Rent == p.After.Rent && p.Before.Trust == p.After.Trust {
 		return nil
 	}
-	rent, err := store.HostRent(room)
+	rent, err := rentOf(v, r, c.Booking)
 	if err != nil {
 		return err
 	}
-	rent = rent.Of(c.Booking)
 	wasSent := slices.ContainsFunc(rent, func(a rentpaid.Amount) bool { return a.State != rentpaid.NotSent })
 	byFinance, byGuests := p.Before.pay.Overpaid(after, rent, marketplace.DateOf(v.Now()))
 	switch {
-	case p.Before.Rent == p.After.Rent && p.Before.Trust == p.After.Trust:
 	case byFinance > 0:
-		p.note("Finance has already been sent " + byFinance.String() + " too much for this stay. The next list of rent owed will correct this.")
-		p.repayments = append(p.repayments, payment.Row{Label: "Overpaid", Value: payment.Pounds(byFinance), Note: rentpaid.HowRecovered})
+		p.note("Finance has already been asked to pay " + byFinance.String() + " too much. The next list of rent owed will correct this.")
+		p.repayments = append(p.repayments, payment.Row{
+			Label: "Overpaid", Value: payment.Pounds(byFinance), Detail: "once finance has paid you", Note: rentpaid.HowRecovered,
+		})
 	case wasSent:
 		p.note("The next list of rent owed will include any difference for nights that have been sent to finance.")
 	}
@@ -39,4 +38,22 @@ func (p *Preview) noteRepayments(v marketplace.View, room marketplace.ID, c mark
 		p.repayments = append(p.repayments, refund)
 	}
 	return nil
+}
+
+// rentOf reads the books of the trust that pays, because a host's rent leaves out organisations' rooms.
+func rentOf(v marketplace.View, r *marketplace.Room, booking marketplace.ID) (rentpaid.Amounts, error) {
+	store, ok := marketplace.ViewAs[caution.RentView](v)
+	if !ok {
+		return nil, nil
+	}
+	b, _ := r.BookingByID(booking)
+	books, err := store.PaymentBooks(v.System().OrgOn(b.Facts.GuestOrg, marketplace.DateOf(v.Now())))
+	if err != nil {
+		return nil, err
+	}
+	merges, err := marketplace.MergesOf(v)
+	if err != nil {
+		return nil, err
+	}
+	return books.HostRent(r.ID, []*marketplace.Room{r}, merges).Of(booking), nil
 }

@@ -102,7 +102,7 @@ func preview(v marketplace.View, c marketplace.CorrectBooking, pay payment.Stay,
 		p.note("The room’s listing still shows " + r.Week.Week() + ".")
 	}
 	if slept, _ := b.SleptBy(now.Date()); byLead && slept > 0 {
-		err = p.noteRepayments(v, r.ID, c, pay.Corrected(after, p.After.dates, drafts))
+		err = p.noteRepayments(v, r, c, pay.Corrected(after, p.After.dates, drafts))
 	}
 	return p, err
 }

@@ -215,11 +215,17 @@ func TestChangeShowsWhatItsSaveAgreesTo(t *testing.T) {
 
 	p.do(m.MarkArrived{Booking: p.booking, On: placingNights.From})
 	dialog = open()
+	extend(dialog)
+	wantInView(dialog, "I have read this to the host")
 	what := uitest.All[*xwidget.Select](dialog)[0]
 	for label, from := range map[string]m.Date{"The rent, from tonight": placingNights.From + 10, "The rent, from the start of the stay": placingNights.From} {
 		choose(what, label)
 		expect.Equal(t, ui.DateIn(fieldCalled(dialog, "From the night").Control.(*xwidget.DateField)), from, label)
 	}
+	choose(what, "The rent, from the start of the stay")
+	fieldCalled(dialog, "Weekly rent").Control.(*xwidget.MoneyField).SetPence(70_00)
+	uitest.All[*xwidget.CheckBox](dialog)[0].Tapped(nil)
+	wantInView(dialog, "should get", "Refund", "I have read this to the host")
 	choose(what, "Who pays")
 	choose(fieldCalled(dialog, "Who pays the rent").Control.(*xwidget.Select), "The trust for the whole stay")
 	wantInView(dialog, "refund", "Trust pays", "£400.00")

@@ -29,7 +29,7 @@ type correctionForm struct {
 	parts           map[string]slipPart // by the label of their slip
 	fields          []*xwidget.Field    // of all the parts
 	inputs, outcome *fyne.Container
-	call            *fyne.Container // what to tell the host. It is under the inputs, because the outcome can fill its column
+	call            *fyne.Container // what to tell the host, if it goes under the inputs
 
 	previews  ui.Latest
 	cautions  []string                   // that outcome shows
@@ -185,8 +185,12 @@ func (f *correctionForm) showOutcome(c marketplace.CorrectBooking, p correction.
 	}
 	f.outcome.Add(beforeAndAfter(p))
 	if shares := p.NewShares(); c.Agreed && shares != nil && !f.changesAlone() && !c.Reinstate {
-		f.call.Add(bookcall.Script(notice.Script{Opening: "Say: “" + payment.AmendAgreement + "”", Rows: shares}))
-		f.call.Add(f.readOut)
+		column := f.call            // refunds can fill the other one
+		if f.b.ArrivedOn.IsZero() { // the question about moving in can fill this one
+			column = f.outcome
+		}
+		column.Add(bookcall.Script(notice.Script{Opening: "Say: “" + payment.AmendAgreement + "”", Rows: shares}))
+		column.Add(f.readOut)
 	}
 }
 

@@ -106,9 +106,7 @@ func (p *Pack) bill() (all layout.Email) {
 		} else if s.pay.Recorded() && !mayPayRent(s) {
 			rows.Trust = payment.Row{Label: "You pay", Value: "No rent"}
 		}
-		for _, row := range rows.Payers() {
-			terms = append(terms, row)
-		}
+		terms = append(terms, rows.Payers()...)
 		all = append(all, layout.Part{Terms: terms}, layout.Part{Text: s.openPayment()})
 		if rows.Days.Undecided {
 			all = append(all, layout.Part{Text: "These dates may change. Your nights count from when you move in."})

@@ -97,6 +97,11 @@ func (p *planner) stayUpdate(tick *StepTicked) string {
 		add(was.OwnBed > is.OwnBed, "the nights arranged outside Settle have changed")
 		add(p.anyBed(func(b JourneyBed) bool { return b.RentChanged > sent.clock.Instant() }), "the rent has changed")
 	}
+	leftForAnother := func(b JourneyBed) bool { // while she had both, her pack only gave the one that she was in
+		takesOver := func(next JourneyBed) bool { return isLive(next) && next.Dates.From < b.Dates.To }
+		return b.State == StateEndedEarly && b.Ended > sent.clock.Instant() && p.anyBed(takesOver)
+	}
+	add(len(all) == 0 && p.anyBed(leftForAnother), "the bed has changed")
 	add(p.anyBed(func(b JourneyBed) bool { return b.News.Corrected > sent.clock.Instant() }), "the stay has been corrected")
 	add(p.missedPayer(sent), "who pays has changed")
 	add(p.anyBed(func(b JourneyBed) bool { return b.News.Sharers > sent.clock.Instant() }), "who shares the room and its rent has changed")

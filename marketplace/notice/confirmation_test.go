@@ -7,6 +7,7 @@ import (
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/payment"
 )
 
 func TestOnlyAConfirmationSaysHowToReachTheLead(t *testing.T) {
@@ -83,5 +84,17 @@ func TestTheSubjectOfSeveralNoticesSaysWhatToDo(t *testing.T) {
 		email := n.emails(asked, all)[0]
 		expect.Equal(t, email.Subject, "[Practice] "+want)
 		expect.Contains(t, email.Body, "ask us to stop")
+	}
+}
+
+func TestALeadWhoCannotReadTheGuestStillGetsTheWordsThatSheRecords(t *testing.T) {
+	a := edited(request(), stage(notice.Confirmed), noAddress)
+	a.Introduction = notice.Introduction{Unreadable: true}
+	n := newest(a)
+	expect.Len(t, a.Told(asked), 1)
+	script := n.Script(asked)
+	for _, words := range []string{n.ToPassOn(), script.Opening + payment.InSentences(script.Rows...)} {
+		expect.Contains(t, words, "confirmed")
+		expect.Contains(t, words, "cannot read the guest’s details")
 	}
 }

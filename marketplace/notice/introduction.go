@@ -205,12 +205,23 @@ const cannotReadGuest = "This computer cannot read the guest’s details yet. As
 
 // ToPassOn is the [Notice.Script] as one paragraph, to follow the [Notice.Summary]. It may be empty.
 func (n *Notice) ToPassOn() string {
-	if n.Call != "" && n.Introduction.Unreadable {
-		return cannotReadGuest
-	}
-	if n.Call == "" {
+	switch {
+	case n.Call == "":
 		return ""
+	case n.hasNothingToTell():
+		return cannotReadGuest
+	case n.Introduction.Unreadable:
+		return joinKnown(" ", n.tellThem(), cannotReadGuest)
 	}
+	return n.tellThem()
+}
+
+// hasNothingToTell is false for any other news, which [Agreement.Told] records even if the guest cannot be named.
+func (n *Notice) hasNothingToTell() bool {
+	return n.Introduction.Unreadable && n.Key.Kind == kindIntroduction
+}
+
+func (n *Notice) tellThem() string {
 	var lines []string
 	if words := n.point(); words != "" {
 		lines = append(lines, words)

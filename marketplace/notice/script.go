@@ -27,7 +27,7 @@ func (n *Notice) ScriptAfterYes(now marketplace.Instant) Script {
 }
 
 func (n *Notice) script(now marketplace.Instant, addStay func(*Script)) Script {
-	if n.Introduction.Unreadable {
+	if n.hasNothingToTell() {
 		return Script{Opening: cannotReadGuest}
 	}
 	verb := "Say"
@@ -50,6 +50,9 @@ func (n *Notice) script(now marketplace.Instant, addStay func(*Script)) Script {
 	}
 	n.addReminders(&s)
 	s.add("Contact", typed(n.Introduction.Lead), "")
+	if n.Introduction.Unreadable {
+		s.add("For you", cannotReadGuest, "")
+	}
 	return s
 }
 

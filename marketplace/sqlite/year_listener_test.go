@@ -168,7 +168,7 @@ func (w *week) termsOf(b *m.Booking) belief {
 		terms["arrives"] = b.Dates.From.Long()
 	}
 	if len(b.Earlier) == 0 {
-		terms["total"] = payment.Pounds((b.Week*m.Pence(nightsToPay(b).Nights())*2 + 7) / 14)
+		terms["total"] = payment.Pounds((b.Week*m.Pence(max(nightsToPay(b).Nights(), 0))*2 + 7) / 14)
 	}
 	return terms
 }

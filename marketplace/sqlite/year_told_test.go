@@ -222,8 +222,9 @@ func (w *week) truthOfLiveStay(b weekStay) belief {
 func (w *week) staysElsewhereFirst(g *weekGuest, b weekStay) bool {
 	isEarlier := func(x weekStay) bool {
 		lands := m.NightOf(g.Facts.At)
-		// The next host's notices must not show that another host lacks approval, so that bed still counts for them.
-		counts := w.isUsable(x) || x.State == m.StateConfirmed && w.isBarred(x.room)
+		// The next host's notices must not show that another host is stopped or lacks approval, so that bed still counts for them.
+		isStopped := w.isPromised(x) && w.hostOf(x.room).stopped
+		counts := w.isUsable(x) || isStopped || x.State == m.StateConfirmed && w.isBarred(x.room)
 		isFirstBed := counts && x.Dates.From <= lands && lands < b.Dates.From // even if the bookings overlap
 		return isFirstBed || x.Dates.To <= b.Dates.From || !x.ArrivedOn.IsZero() && x.LeftOn.IsZero() && x.ArrivedOn < b.Dates.From
 	}

@@ -203,7 +203,8 @@ func (a *Agreement) isNewDetail(changed marketplace.Instant) bool {
 		restored := g.Key.Kind == kindConfirmed && g.Key.Cause != 0 && g.At <= changed // that call gives the details too
 		return restored || g.Key.Kind == kindIntroduction && (g.At <= changed || g.Outcome == marketplace.NoticePhoned)
 	}
-	sinceAgreed := changed > a.Since && (a.Room.IsZero() || a.Introduction.Version == "")
+	noIntroduction := a.Introduction.Version == "" || a.isPast(changed) // none follows once the stay should have begun
+	sinceAgreed := changed > a.Since && (a.Room.IsZero() || noIntroduction)
 	return !changed.IsZero() && (sinceAgreed || slices.ContainsFunc(a.Given, introduced))
 }
 

@@ -2,6 +2,7 @@ package notice_test
 
 import (
 	"net/url"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -80,6 +81,19 @@ func TestWhatACallHasAlreadyCovered(t *testing.T) {
 	expect.Len(t, callsAfter(removed, "stay_corrected"), 0)
 	restored.Stage, restored.Introduction.Version, restored.NumberAt = notice.Confirmed, "1", asked+hour
 	expect.Equal(t, callsAfter(restored, "confirmed")[0], "number_changed")
+}
+
+func TestAHostHearsANewNumberWhenNobodyHasRecordedTheArrival(t *testing.T) {
+	for name, c := range map[string]struct {
+		changed m.Instant
+		want    bool
+	}{"after the first night": {asked + 48*hour, true}, "before it, when the introduction had it": {asked + hour, false}} {
+		a := request()
+		a.Stage, a.Introduction.Version, a.NumberAt = notice.Confirmed, "stay", c.changed
+		a.Dates.From = asked.Date()
+		isCall := func(n notice.Notice) bool { return n.Key.Kind == "number_changed" && n.Call != "" }
+		expect.Equal(t, slices.ContainsFunc(notice.Of([]notice.Agreement{a}, asked+50*hour), isCall), c.want, name)
+	}
 }
 
 func FuzzTypedTextStaysText(f *testing.F) {

@@ -16,7 +16,7 @@ const (
 		"British and Irish citizens can show a passport instead. Do not email any documents. Tell us when it is done."
 )
 
-// advice is what a host has to hear beside the terms, in the same words by phone and by email.
+// advice is what a host or volunteer has to hear beside the terms, in the same words by phone and by email.
 func (n *Notice) advice() (all []string) {
 	asks := n.Key.Kind == marketplace.TaskAnswerRequest
 	expects := n.isConfirmed() && !n.NeedsAnswer()
@@ -31,6 +31,7 @@ func (n *Notice) advice() (all []string) {
 	} else {
 		all = append(all, n.laterCheck()...)
 	}
+	all = append(all, n.whoMakesContact()...)
 	if n.Stay != nil && (asks || n.welcomesHost()) {
 		all = append(all, n.Stay.OnlyNightsStayed()...)
 	}

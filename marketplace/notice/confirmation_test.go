@@ -57,15 +57,16 @@ func TestAnEmailSaysWhatIsExpectedAndHowToGetTheName(t *testing.T) {
 		edits []edit
 		want  string
 	}{
-		"a host":               {[]edit{confirmed}, "we will give you their name separately"},
-		"a host with Settle":   {[]edit{confirmed, usesSettle}, "Open Settle to see who your guest is"},
-		"asking a buddy":       {[]edit{buddy}, "once a week for 12 weeks"},
-		"a buddy":              {[]edit{buddy, confirmed}, "once a week for 12 weeks"},
-		"asking a mentor":      {[]edit{help(m.OfferMentor)}, "every few weeks, to share their experience of the NHS. You agree together how long"},
-		"a mentor with Settle": {[]edit{help(m.OfferMentor), confirmed, usesSettle}, "Open Settle to see who you will be helping"},
-		"no room yet":          {[]edit{landsIn(200), pickup}, "Going to: Ask the recruitment lead"},
-		"a room":               {[]edit{landsIn(200), pickup, func(a *notice.Agreement) { a.Going = "Guildford GU2" }}, "Going to: Guildford GU2"},
-		"a driver":             {[]edit{landsIn(200), pickup, confirmed}, "agree the meeting point"},
+		"a host":                {[]edit{confirmed}, "we will give you their name separately"},
+		"a host with Settle":    {[]edit{confirmed, usesSettle}, "Open Settle to see who your guest is"},
+		"asking a buddy":        {[]edit{buddy}, "once a week for 12 weeks"},
+		"a buddy":               {[]edit{buddy, confirmed}, "once a week for 12 weeks"},
+		"asking a mentor":       {[]edit{help(m.OfferMentor)}, "every few weeks, to share their experience of the NHS. You agree together how long"},
+		"a mentor with Settle":  {[]edit{help(m.OfferMentor), confirmed, usesSettle}, "Open Settle to see who you will be helping"},
+		"who rings a colleague": {[]edit{help(m.OfferMentor), confirmed}, "please contact them to arrange your first meeting"},
+		"no room yet":           {[]edit{landsIn(200), pickup}, "Going to: Ask the recruitment lead"},
+		"a room":                {[]edit{landsIn(200), pickup, func(a *notice.Agreement) { a.Going = "Guildford GU2" }}, "Going to: Guildford GU2"},
+		"a driver":              {[]edit{landsIn(200), pickup, confirmed}, "agree the meeting point"},
 	} {
 		_, text := lastEmail(t, edited(request(), c.edits...))
 		expect.Contains(t, text, c.want, name)

@@ -53,3 +53,13 @@ func (n *Notice) duties() (text string) {
 	}
 	return text + " If you do not already know your guest, we will give you their name separately."
 }
+
+// whoMakesContact stops both from waiting, because a colleague who asks for help is told that the volunteer will get in touch.
+// A buddy's duties already say so.
+func (n *Notice) whoMakesContact() []string {
+	meets := n.Help == marketplace.OfferMentor || n.Help == marketplace.OfferCoach || n.Help == marketplace.OfferHousing
+	if meets && (n.Key.Kind == kindConfirmed || n.Key.Kind == kindIntroduction) {
+		return []string{"When you have your colleague’s details, please contact them to arrange your first meeting."}
+	}
+	return nil
+}

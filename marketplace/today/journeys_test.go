@@ -58,7 +58,7 @@ func TestAnEmailFromAnArrival(t *testing.T) {
 		{"old good news", sent(m.ArrivalMessage{Topic: m.MessageWell, On: friday - 7}), nothing},
 		{"her own words", sent(m.ArrivalMessage{Topic: m.MessageWell, Words: "It is cold"}), "(arrival_asks) … “It is cold”"},
 		{"a flight", sent(m.ArrivalMessage{Topic: m.MessageFlight}), "Read the email … does not change their flight"},
-		{"a buddy", sent(m.ArrivalMessage{Topic: m.MessageBuddy}), "[Find a buddy]"},
+		{"a buddy", sent(m.ArrivalMessage{Topic: m.MessageBuddy}), "Reply to say that you are looking for a volunteer … [Find a buddy]"},
 		{
 			"her words after a match", sent(m.ArrivalMessage{Topic: m.MessageBuddy, Words: "I feel low", Matched: true}),
 			"Read what … “I feel low” … has now accepted … never Find a buddy",

@@ -115,10 +115,17 @@ func (s Stay) PaidAlready(corrected Stay, today marketplace.Date) string {
 	return nights.warning("the host", nights.advice())
 }
 
-// Overpaid returns how much too much has been paid, if the stay becomes another reading of it. The first sum is from the
-// amounts that finance was sent. The second is what guests would have paid for the nights before a day.
-func (s Stay) Overpaid(corrected Stay, rent rentpaid.Amounts, today marketplace.Date) (byFinance, byGuests marketplace.Pence) {
+// Overpayment is how much too much has been paid for a whole room.
+type Overpayment struct {
+	ByFinance marketplace.Pence // in the amounts that it was sent
+	ByGuests  marketplace.Pence // if they have paid for the nights so far
+	FromHost  marketplace.Pence // the part of ByGuests that went straight to the host
+}
+
+// Overpaid returns what has been overpaid before a day, if the stay is corrected.
+func (s Stay) Overpaid(corrected Stay, rent rentpaid.Amounts, today marketplace.Date) Overpayment {
 	var sent marketplace.Range
+	var byFinance marketplace.Pence
 	for _, a := range rent {
 		if a.State == rentpaid.NotSent {
 			continue
@@ -129,9 +136,12 @@ func (s Stay) Overpaid(corrected Stay, rent rentpaid.Amounts, today marketplace.
 		}
 	}
 	past := marketplace.Range{From: marketplace.MinDate, To: today}
-	byFinance -= corrected.during(byTrust|viaTrust, sent)
-	byGuests = s.during(viaTrust|byGuest, past) - corrected.during(viaTrust|byGuest, past)
-	return max(byFinance, 0), max(byGuests, 0)
+	fall := func(routes route) marketplace.Pence {
+		return max(s.during(routes, past)-corrected.during(routes, past), 0)
+	}
+	return Overpayment{
+		ByFinance: max(byFinance-corrected.during(byTrust|viaTrust, sent), 0), ByGuests: fall(viaTrust | byGuest), FromHost: fall(byGuest),
+	}
 }
 
 func (s Stay) during(routes route, nights marketplace.Range) (sum marketplace.Pence) {

@@ -73,4 +73,20 @@ func TestALowerRentSaysWhatHasBeenOverpaid(t *testing.T) {
 	notes, script = lower()
 	expect.Contains(t, notes, "If the guest has paid for the nights so far, they should get £6.00 back.")
 	expect.Contains(t, script, "Refund: £6 to your guest")
+
+	k = newKeeping(t, m.RoleHost)
+	sharers := []m.ID{k.guest}
+	k.enter(k.lead)
+	facts := sure(k.newHost.RoomDetail(t.Context(), k.newRoom)).Facts
+	facts.Guests = 2
+	k.do(k.newHost, m.ChangeRoom{Room: k.newRoom, Facts: facts})
+	k.own = k.do(k.lead, m.RequestBooking{Room: k.newRoom, Arrivals: append(sharers, k.guest), Dates: k.dates})
+	k.do(k.newHost, m.AcceptBooking{Booking: k.own})
+	k.do(k.lead, m.ConfirmBooking{Booking: k.own})
+	k.c.runOn(t, 4, k.everyone...)
+	k.do(k.lead, m.MarkArrived{Booking: k.own, On: k.dates.From})
+	k.do(k.lead, payment.Set{Booking: k.own, Terms: m.PaymentTerms{Payer: m.PayerGuest}})
+	notes, script = lower()
+	expect.Contains(t, notes, "If the guests have paid for the nights so far, they should get £6.00 back in total.")
+	expect.Contains(t, script, "Refund: £6 in total to your guests")
 }

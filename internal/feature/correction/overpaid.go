@@ -19,22 +19,26 @@ func (p *Preview) noteRepayments(v marketplace.View, r *marketplace.Room, c mark
 		return err
 	}
 	wasSent := slices.ContainsFunc(rent, func(a rentpaid.Amount) bool { return a.State != rentpaid.NotSent })
-	byFinance, byGuests := p.Before.pay.Overpaid(after, rent, marketplace.DateOf(v.Now()))
+	over := p.Before.pay.Overpaid(after, rent, marketplace.DateOf(v.Now()))
 	switch {
-	case byFinance > 0:
-		p.note("Finance has already been asked to pay " + byFinance.String() + " too much. The next list of rent owed will correct this.")
+	case over.ByFinance > 0:
+		p.note("Finance has already been asked to pay " + over.ByFinance.String() + " too much. The next list of rent owed will correct this.")
 		p.repayments = append(p.repayments, payment.Row{
-			Label: "Overpaid", Value: payment.Pounds(byFinance), Detail: "once finance has paid you", Note: rentpaid.HowRecovered,
+			Label: "Overpaid", Value: payment.Pounds(over.ByFinance), Detail: "once finance has paid you", Note: rentpaid.HowRecovered,
 		})
 	case wasSent:
 		p.note("The next list of rent owed will include any difference for nights that have been sent to finance.")
 	}
-	if byGuests == 0 || c.Week == 0 { // another payer or an early departure has its own words
+	if over.ByGuests == 0 || c.Week == 0 { // another payer or an early departure has its own words
 		return nil
 	}
-	p.note("If the guest has paid for the nights so far, they should get " + byGuests.String() + " back. Check any rent paid in advance too.")
-	if !after.Terms.ViaTrust {
-		refund := payment.Row{Label: "Refund", Value: payment.Pounds(byGuests), Detail: "to your guest, if they have paid for the nights so far"}
+	who, back, to := "guest has", " back.", "to your guest"
+	if after.Shared() { // each sum is for the whole room
+		who, back, to = "guests have", " back in total.", "in total to your guests"
+	}
+	p.note("If the " + who + " paid for the nights so far, they should get " + over.ByGuests.String() + back + " Check any rent paid in advance too.")
+	if over.FromHost > 0 {
+		refund := payment.Row{Label: "Refund", Value: payment.Pounds(over.FromHost), Detail: to + ", if they have paid for the nights so far"}
 		p.repayments = append(p.repayments, refund)
 	}
 	return nil

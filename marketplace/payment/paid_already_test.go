@@ -1,0 +1,49 @@
+package payment_test
+
+import (
+	"testing"
+
+	"settle.example/settle/internal/feature/rentpaid"
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
+)
+
+// The rent falls from £10 to £8 a night, after 20 nights of 28.
+func TestWhatALowerRentLeavesOverpaid(t *testing.T) {
+	direct, viaTrust := m.PaymentTerms{Payer: m.PayerGuest}, m.PaymentTerms{Payer: m.PayerGuest, ViaTrust: true}
+	sent := func(pence m.Pence) rentpaid.Amounts {
+		return rentpaid.Amounts{
+			{Nights: nights(first, 18), Pence: pence, State: rentpaid.Sent},
+			{Nights: nights(first+18, 2), Pence: 20_00, State: rentpaid.NotSent},
+		}
+	}
+	for name, c := range map[string]struct {
+		terms  m.PaymentTerms
+		shared bool // with a guest who has used all the nights that the trust pays for
+		rent   rentpaid.Amounts
+		want   payment.Overpayment
+	}{
+		"nothing sent yet":      {trustPays(0), false, nil, payment.Overpayment{}},
+		"18 nights sent":        {trustPays(0), false, sent(180_00), payment.Overpayment{ByFinance: 36_00}},
+		"already corrected":     {trustPays(0), false, sent(144_00), payment.Overpayment{}},
+		"the guest pays":        {direct, false, nil, payment.Overpayment{ByGuests: 40_00, FromHost: 40_00}},
+		"through the trust":     {viaTrust, false, sent(180_00), payment.Overpayment{ByFinance: 36_00, ByGuests: 40_00}},
+		"the trust, then her":   {trustPays(14), false, sent(140_00), payment.Overpayment{ByFinance: 28_00, ByGuests: 12_00, FromHost: 12_00}},
+		"2 sharers pay":         {direct, true, nil, payment.Overpayment{ByGuests: 40_00, FromHost: 40_00}},
+		"only 1 sharer is paid": {trustPays(28), true, sent(90_00), payment.Overpayment{ByFinance: 18_00, ByGuests: 20_00, FromHost: 20_00}},
+	} {
+		stayAt := func(week m.Pence) payment.Stay {
+			b := &m.BookingDetail{BookingRow: booking(1, m.StateArrived, first, 28)}
+			b.Week, b.ArrivedOn = week, first
+			facts := statements(t, &m.PaymentDefaultSet{From: first - 90, Terms: c.terms})
+			if c.shared {
+				b.Fold.Facts.People = []m.ID{b.Arrival, {8}}
+				facts.ImportedNights = map[m.ID][]m.Range{{8}: {nights(first-30, 30)}}
+			}
+			return payment.Of(facts, b, nil)
+		}
+		expect.Equal(t, stayAt(70_00).Overpaid(stayAt(56_00), c.rent, first+20), c.want, name)
+		expect.Equal(t, stayAt(70_00).Overpaid(stayAt(84_00), c.rent, first+20), payment.Overpayment{}, name)
+	}
+}

@@ -151,9 +151,13 @@ func (w *week) bedless(g *weekGuest) []m.Range {
 		var booked []m.Range // in spite of her home, so a stop must not be taken to mean that she goes there
 		for _, b := range w.staysOf(g) {
 			stillThere := b.State.In(m.StateCancelled, m.StateNoShow, m.StateConflict) && !b.ArrivedOn.IsZero() && b.LeftOn.IsZero()
-			barred := isFirm(b) && w.isBarred(b.room) // as in isUsable
-			if (w.isPromised(b) || stillThere) && (w.hostOf(b.room).stopped || barred) && b.Dates.From >= from {
-				booked = append(booked, b.Dates)
+			barred := isFirm(b) && w.isBarred(b.room)                                   // as in isUsable
+			nights := b.Dates.Clip(m.Range{From: m.NightOf(g.Facts.At), To: m.MaxDate}) // a sharer may land after the first night
+			if stillThere {                                                             // until her departure is recorded
+				nights.To = max(nights.To, w.today()+1)
+			}
+			if (w.isPromised(b) || stillThere) && (w.hostOf(b.room).stopped || barred) && nights.From >= from {
+				booked = append(booked, nights)
 			}
 		}
 		beds = append(beds, m.Range{From: from, To: m.MaxDate}.Without(booked...)...)

@@ -1,6 +1,7 @@
 package marketplace_test
 
 import (
+	"errors"
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
@@ -120,4 +121,27 @@ func TestConfirmingLeavesTheRoomOfAnotherSharer(t *testing.T) {
 	m.Founder.Do(safety.StopPlacements{Subject: m.host.Person})
 	m.lead.Do(marketplace.ConfirmBooking{Booking: m.acceptedInstead(marketplace.ID{}, m.dates)})
 	expect.Equal(t, m.Booking(shared).State, marketplace.StateConfirmed)
+}
+
+func TestAPlannedMoveOnlyChangesTheFirstNightForALateLanding(t *testing.T) {
+	const hour = 3600
+	for name, c := range map[string]struct {
+		delay marketplace.Instant // from 06:05 before the first night
+		label string
+		from  marketplace.Date
+	}{
+		"the next evening":       {36 * hour, "Propose the leaving date", day(12, 7)},
+		"after midnight, 2 days": {43 * hour, "Propose new dates", day(12, 8)},
+		"4 days late":            {108 * hour, "Propose new dates", day(12, 11)},
+	} {
+		m := newMarket(t)
+		old := m.booked()
+		next := m.acceptedInstead(old, nights(day(12, 21), day(1, 18)))
+		edit(t, m.lead, m.arrival, func(f *marketplace.ArrivalFacts, _ *marketplace.Personal) { f.At += c.delay })
+		_, err := m.lead.Try(marketplace.ConfirmBooking{Booking: next})
+		refusal, ok := errors.AsType[*marketplace.Error](err)
+		expect.Equal(t, ok, true, name)
+		expect.Equal(t, refusal.Way.Label, c.label, name)
+		expect.Equal(t, refusal.Way.Do.(marketplace.ProposeChange).Dates, nights(c.from, day(12, 21)), name)
+	}
 }

@@ -142,6 +142,18 @@ func TestApprovalsListProblemsFirstAndFilter(t *testing.T) {
 	uitest.Lacks(t, w.at(t, w.lead, tabNamed("approvals").Set("show", "waiting")).Page(), "Hana Host", "Vik Volunteer")
 }
 
+func TestNobodyIsWaitingOnceEveryoneIsApproved(t *testing.T) {
+	w := newScheme(t)
+	waiting := tabNamed("approvals").Set("show", "waiting")
+	uitest.Lacks(t, w.at(t, w.lead, waiting).Page(), "Nobody is waiting")
+	w.lead.Do(safety.Approve{
+		People: []marketplace.ID{w.Founder.Person, w.host.Person, w.volunteer.Person}, Checks: safety.UsualPolicy().Host,
+	})
+	w.otherLead.Do(safety.Approve{People: []marketplace.ID{w.otherHost.Person}, Checks: safety.UsualPolicy().Host})
+	uitest.Wants(t, w.at(t, w.lead, waiting).Page(), "Nobody is waiting for approval")
+	uitest.Wants(t, w.at(t, w.lead, waiting.Set("text", "vik")).Page(), "No people found")
+}
+
 func TestSelectingEveryoneRecordsOnlyTheChecksThatEachNeeds(t *testing.T) {
 	w := newScheme(t)
 	d := w.at(t, w.host, tabNamed("approvals")) // she is also a lead

@@ -10,6 +10,16 @@ now=2026-11-24T09:00:00Z
 ctl=$PWD/bin/settlectl
 demo=$work/demo
 
+# stay_off_the_network SCRIPT ARGUMENT… stops the windows from announcing themselves by mDNS, where namespaces are allowed.
+stay_off_the_network() {
+  go mod download
+  if unshare --net --map-root-user ip link set lo up 2>/dev/null; then
+    own_network "$@"
+  else
+    say 'This computer does not allow a separate network, so other computers may see these windows announce themselves.'
+  fi
+}
+
 # found_demo builds settlectl and founds the demo system with it.
 found_demo() {
   scripts/build.sh settlectl

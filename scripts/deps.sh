@@ -36,7 +36,7 @@ packages() {
   case $1 in
     cgo) echo gcc libc6-dev ;;
     window) echo gcc libc6-dev pkg-config libgl1-mesa-dev xorg-dev libwayland-dev libxkbcommon-dev ;;
-    screen) echo xvfb libgl1-mesa-dri xdotool imagemagick tesseract-ocr tesseract-ocr-eng ;;
+    screen) echo xvfb libgl1-mesa-dri xdotool imagemagick tesseract-ocr tesseract-ocr-eng iproute2 ;;
     shell) echo shellcheck ;;
     windows) echo gcc-mingw-w64-x86-64 imagemagick ;;
     package) echo nsis wixl msitools osslsigncode openssl dpkg-dev xz-utils ;;

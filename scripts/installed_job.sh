@@ -10,15 +10,6 @@
 set -E
 trap '[ "$BASH_SUBSHELL" != 0 ] || fail "$BASH_COMMAND"' ERR
 
-# own_network runs the calling script again with no network but its own loopback.
-own_network() {
-  [ -z "${SETTLE_OWN_NETWORK:-}" ] || return 0
-  local as_root=()
-  [ "$(id -u)" = 0 ] || as_root=(--map-root-user)
-  rm -rf "$work"
-  SETTLE_OWN_NETWORK=1 exec unshare --net "${as_root[@]}" sh -c 'ip link set lo up; exec "$@"' sh "$@"
-}
-
 this_release() { sed -n 's/^VERSION_CODENAME=//p' /etc/os-release; }
 
 # new_debian RELEASE FOLDER PACKAGE,… installs a fresh Debian there, from the mirror that this computer uses.

@@ -20,6 +20,7 @@ export FYNE_SCALE=${SCALE:-1}
 out=${OUT:-shots}
 only=" $* "
 
+stay_off_the_network scripts/shots.sh "$@"
 found_demo
 scripts/build.sh settle
 mkdir -p "$out"

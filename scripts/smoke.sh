@@ -11,6 +11,7 @@ export SETTLE_KEYRING=off # a person's own keyring is none of its business
 
 desktop=$PWD/bin/settle
 
+stay_off_the_network scripts/smoke.sh
 found_demo
 scripts/build.sh settle
 start_screen 1280x800

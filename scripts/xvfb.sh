@@ -43,6 +43,15 @@ trap clean_up EXIT
 trap 'exit 130' INT
 trap 'exit 143' TERM
 
+# own_network runs the calling script again with no network but its own loopback.
+own_network() {
+  [ -z "${SETTLE_OWN_NETWORK:-}" ] || return 0
+  local as_root=()
+  [ "$(id -u)" = 0 ] || as_root=(--map-root-user)
+  rm -rf "$work"
+  SETTLE_OWN_NETWORK=1 exec unshare --net "${as_root[@]}" sh -c 'ip link set lo up; exec "$@"' sh "$@"
+}
+
 # until_true SECONDS COMMAND… tries ten times a second until COMMAND succeeds.
 until_true() {
   local end=$((SECONDS + $1))

@@ -68,10 +68,21 @@ func (w *week) checkLandings(b weekStay) {
 	for _, id := range b.Guests() {
 		g := w.guest(id)
 		lands := timeOfDay(g.Facts.At)
+		if w.lostFirstBed(g, b) {
+			continue
+		}
 		if w.isToLand(g) && !w.staysElsewhereFirst(g, b) && !strings.Contains(heard, lands) && !w.isOnCard(host, b.ID, "landing", lands) {
 			w.breaks("told", "%s lands at %s, but %s last heard %s (%s)", w.nameOf(id), lands, host.name, heard, w.nameOf(b.ID))
 		}
 	}
+}
+
+// lostFirstBed reports whether an earlier room fell through for a guest who lands before this booking. She still comes
+// on its first night, so its host has no news.
+func (w *week) lostFirstBed(g *weekGuest, b weekStay) bool {
+	return g.Facts.At.Date() < b.Dates.From && slices.ContainsFunc(w.staysOf(g), func(x weekStay) bool {
+		return !x.AcceptedAt.IsZero() && !w.isPromised(x) && x.Dates.From < b.Dates.From
+	})
 }
 
 // upsetTerms does one thing that alters what someone was told.

@@ -102,7 +102,7 @@ func (p *PairingRow) Details() (all []string) {
 			add("travelling with family, needs at least ", count(p.Party, "seat"))
 		}
 	}
-	for _, l := range reach.Lines(p.Phone, p.Email, p.ContactBy) {
+	for _, l := range reach.Colleague.Lines(p.Phone, p.Email, p.ContactBy) {
 		all = append(all, l.String())
 	}
 	add("note: ", p.Note)

@@ -8,8 +8,17 @@ type Line struct{ Label, Value string }
 
 func (l Line) String() string { return l.Label + ": " + l.Value }
 
+// Who is what a reader calls the person.
+type Who string
+
+// Only a host has a guest.
+const (
+	Guest     Who = "Guest"
+	Colleague Who = "Colleague"
+)
+
 // Lines returns the details that are known.
-func Lines(phone, email, preferred string) []Line {
-	all := []Line{{"Guest’s phone", phone}, {"Guest’s email", email}, {"Preferred contact", preferred}}
+func (w Who) Lines(phone, email, preferred string) []Line {
+	all := []Line{{string(w) + "’s phone", phone}, {string(w) + "’s email", email}, {"Preferred contact", preferred}}
 	return slices.DeleteFunc(all, func(l Line) bool { return l.Value == "" })
 }

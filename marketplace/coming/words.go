@@ -168,7 +168,7 @@ func (p *Plan) Contacts() []Line {
 		switch p.State {
 		case Confirmed, Started:
 			lines = g.correctedName()
-			for _, l := range reach.Lines(g.Phone.words(), g.Email, g.ContactBy) {
+			for _, l := range reach.Guest.Lines(g.Phone.words(), g.Email, g.ContactBy) {
 				lines = append(lines, Line(l))
 			}
 			return lines

@@ -51,6 +51,15 @@ func TestARequestGivesOneWayToAnswer(t *testing.T) {
 	expect.Equal(t, strings.Count(text, "send the email that opens"), 1)
 }
 
+func TestAMentorIsNotToldAboutAGuest(t *testing.T) {
+	a := edited(request(), help(m.OfferMentor), stage(notice.Confirmed))
+	a.Introduction = notice.Introduction{Version: "help", Guests: []notice.Guest{{Name: "Anju Kurian", Phone: "07700 900321"}}}
+	a.Node.Active = false
+	words := newest(a).ToPassOn()
+	expect.Contains(t, words, "Colleague’s phone: 07700 900321. Your colleague will expect you to get in touch")
+	expect.Lacks(t, strings.ToLower(words), "guest")
+}
+
 func TestAnEmailSaysWhatIsExpectedAndHowToGetTheName(t *testing.T) {
 	confirmed, pickup, buddy := stage(notice.Confirmed), help(m.OfferPickup), help(m.OfferBuddy)
 	for name, c := range map[string]struct {
@@ -63,7 +72,7 @@ func TestAnEmailSaysWhatIsExpectedAndHowToGetTheName(t *testing.T) {
 		"a buddy":               {[]edit{buddy, confirmed}, "once a week for 12 weeks"},
 		"asking a mentor":       {[]edit{help(m.OfferMentor)}, "every few weeks, to share their experience of the NHS. You agree together how long"},
 		"a mentor with Settle":  {[]edit{help(m.OfferMentor), confirmed, usesSettle}, "Open Settle to see who you will be helping"},
-		"who rings a colleague": {[]edit{help(m.OfferMentor), confirmed}, "please contact them to arrange your first meeting"},
+		"who rings a colleague": {[]edit{help(m.OfferMentor), confirmed}, "will expect you to get in touch"},
 		"no room yet":           {[]edit{landsIn(200), pickup}, "Going to: Ask the recruitment lead"},
 		"a room":                {[]edit{landsIn(200), pickup, func(a *notice.Agreement) { a.Going = "Guildford GU2" }}, "Going to: Guildford GU2"},
 		"a driver":              {[]edit{landsIn(200), pickup, confirmed}, "agree the meeting point"},

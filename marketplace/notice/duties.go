@@ -59,7 +59,7 @@ func (n *Notice) duties() (text string) {
 func (n *Notice) whoMakesContact() []string {
 	meets := n.Help == marketplace.OfferMentor || n.Help == marketplace.OfferCoach || n.Help == marketplace.OfferHousing
 	if meets && (n.Key.Kind == kindConfirmed || n.Key.Kind == kindIntroduction) {
-		return []string{"When you have your colleague’s details, please contact them to arrange your first meeting."}
+		return []string{"Your colleague will expect you to get in touch and arrange your first meeting."}
 	}
 	return nil
 }

@@ -155,13 +155,15 @@ func (g Given) IsBounce() bool {
 	return mustArrive(g.Key) && g.Outcome == marketplace.NoticeRefused
 }
 
-// nameLabel only calls someone a guest to their host.
-func (a *Agreement) nameLabel() string {
+// who only calls someone a guest to their host.
+func (a *Agreement) who() reach.Who {
 	if a.Room.IsZero() {
-		return "Colleague’s name"
+		return reach.Colleague
 	}
-	return "Guest’s name"
+	return reach.Guest
 }
+
+func (a *Agreement) nameLabel() string { return string(a.who()) + "’s name" }
 
 // guestLines returns the details, a line each. It is empty unless the store has added them.
 func (a *Agreement) guestLines(byPhone bool) (all []string) {
@@ -182,7 +184,7 @@ func (a *Agreement) guestLines(byPhone bool) (all []string) {
 			add("Terminal", g.Terminal)
 		}
 		if byPhone {
-			for _, l := range reach.Lines(g.Phone, g.Email, g.ContactBy) {
+			for _, l := range a.who().Lines(g.Phone, g.Email, g.ContactBy) {
 				add(l.Label, l.Value)
 			}
 		}

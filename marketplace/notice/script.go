@@ -111,7 +111,7 @@ func (n *Notice) addGuests(s *Script) {
 		s.add("Job", n.Jobs(), "")
 	}
 	for _, g := range n.Introduction.Guests {
-		s.add("Guest", typed(joinKnown(", ", g.Name, g.Phone, g.Email)), "")
+		s.add(string(n.who()), typed(joinKnown(", ", g.Name, g.Phone, g.Email)), "")
 		s.add("Prefers", typed(g.ContactBy), "")
 		if g.People > 1 {
 			s.add("Travelling", plural.Count(g.People, "person", "people"), "")

@@ -81,7 +81,7 @@ func (p *planner) fromSupportPage(m Message, s subject, link replylink.GuestLink
 	case covered != "":
 		it.Outcome, it.Reason, it.Support = Unchanged, covered+".", nil
 	default:
-		it.Reason = "They already have a record with this email address."
+		it.Reason = "They already have a record with this email address. " + waiting.AnswerThem
 	}
 	return it, err
 }
@@ -157,7 +157,7 @@ func (p *Plan) AddColleague(ctx context.Context, store Store, source string) err
 	if it.Support.Person.IsZero() {
 		it.Support.Person = receipt.Subjects[0]
 	}
-	it.Outcome, it.Reason = Saved, ""
+	it.Outcome, it.Reason = Saved, waiting.AnswerThem
 	address := it.Support.Details.Personal.Email
 	for _, other := range p.Items { // so that a second request does not add them again
 		if r := other.Support; r != nil && r.Person.IsZero() && address != "" && strings.EqualFold(r.Details.Personal.Email, address) {

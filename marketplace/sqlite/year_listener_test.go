@@ -48,7 +48,7 @@ var planPhrases = []phrase{
 	says("landing", "", `lands(?: on|:) [^.\n]*?(\d\d:\d\d)`),
 	says("start", "", `Starts: (DAY)|arrival date is (?:now )?(DAY)`),
 	says("flight", "", `Flight number: (\w+)`),
-	says("number", "", `(?i)(?:Guest’s phone|\. Phone)(?: number)?: (07700 \d+)`),
+	says("number", "", `(?i)(?:(?:Guest|Colleague)’s phone|\. Phone)(?: number)?: (07700 \d+)`),
 }
 
 // onePayer is the row of someone who pays the whole rent.

@@ -1,6 +1,7 @@
 package today
 
 import (
+	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/marketplace"
 )
 
@@ -56,7 +57,7 @@ func (r *reader) wordArrivalEmail(j *marketplace.Journey, m marketplace.ArrivalM
 		t.title = "Read what " + r.ArrivalName(j.Arrival) + " wrote when they asked for help"
 		t.detail += " A volunteer has now accepted. Check whether the email needs anything else."
 	} else if kind, ok := m.Topic.Help(); ok && j.Leads {
-		t.detail += " Reply to say that you are looking for a volunteer, who will contact them. Keep this task until one accepts."
+		t.detail = sentences(t.detail, waiting.AnswerThem, "Keep this task until a volunteer accepts.")
 		label := "Find a " + string(m.Topic)
 		if kind == marketplace.OfferHousing {
 			label = "Find a volunteer"

@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/app/internal/colleagueform"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/reply"
@@ -34,6 +35,7 @@ func (p *Panel) addColleague(it reply.Item) {
 	if words := it.Excerpt(); words != "" {
 		form.Body += " They wrote: “" + words + "”"
 	}
+	form.Body += " " + waiting.AnswerThem
 	form.Command = func(details marketplace.RecordColleague) marketplace.Command {
 		request.Details = details
 		return request

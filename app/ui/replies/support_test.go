@@ -27,7 +27,7 @@ func TestASupportRequestFillsInTheFormAndLeadsToAVolunteer(t *testing.T) {
 	uitest.Wants(t, desk.Page(), "Remi Cole has asked for a mentor.")
 	uitest.Press(t, desk, "Add as a colleague")
 	form, save := desk.Dialogs[0].Content, desk.Dialogs[0].Verbs[1].Do
-	uitest.Wants(t, form, "Ward 5")
+	uitest.Wants(t, form, "Ward 5", "Reply to say that you are looking for a volunteer")
 	email := uitest.Find(form, func(f *xwidget.Field) bool { return f.Label == "Email" }).Control.(*xwidget.TextField)
 	expect.Equal(t, email.Text(), "remi@example.org")
 	email.SetText("remi")

@@ -97,7 +97,7 @@ func personFacts(p marketplace.PairingRow) []parts.Fact {
 	if p.Party > 1 {
 		facts = append(facts, parts.Fact{Label: "Travelling", Value: "With family"})
 	}
-	for _, l := range reach.Lines(p.Phone, p.Email, p.ContactBy) {
+	for _, l := range reach.Colleague.Lines(p.Phone, p.Email, p.ContactBy) {
 		facts = append(facts, parts.Fact{Label: l.Label, Value: l.Value})
 	}
 	return facts

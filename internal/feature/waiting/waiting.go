@@ -48,6 +48,9 @@ func (l List) Doubt() string {
 	return "This computer cannot read the answers or private steps of " + plural.Count(n, "person", "people") + ". They may be waiting for help."
 }
 
+// AnswerThem is the advice about an emailed request for help, because Settle does not answer it.
+const AnswerThem = "Reply to say that you are looking for a volunteer, who will contact them."
+
 // Person is someone who is waiting. Queries share the Journey, so it must not be changed.
 type Person struct {
 	*marketplace.Journey

@@ -62,7 +62,7 @@ func (w *week) neglects(by *colleague, command m.Command) bool {
 func (w *week) checkUnrecorded(desk *leadDesk) {
 	for _, b := range w.stays() {
 		landed := w.guest(b.Guests()[0]).Facts.At.Date() // a flight can turn out to have been later
-		nights := where(w.realStay(b.ID).unrecorded, func(night m.Date) bool { return night >= landed })
+		nights := where(w.realStay(b.ID).unrecorded, func(night m.Date) bool { return night >= landed && !w.countsOnAnother(b, night) })
 		if b.Facts.GuestOrg != desk.lead.org || !b.ArrivedOn.IsZero() || len(nights) == 0 {
 			continue
 		}
@@ -74,6 +74,13 @@ func (w *week) checkUnrecorded(desk *leadDesk) {
 			w.saved["a night that nobody recorded"]++
 		}
 	}
+}
+
+// countsOnAnother reports whether the guest's night in that room is recorded on another booking, such as one that was put back.
+func (w *week) countsOnAnother(b weekStay, night m.Date) bool {
+	return slices.ContainsFunc(w.staysOf(w.guest(b.Guests()[0])), func(x weekStay) bool {
+		return x.room.ID == b.room.ID && x.State == m.StateArrived && x.ArrivedOn <= night && night < x.Dates.To
+	})
 }
 
 // askedOnHome returns the nights that a task about rent offers to count.

@@ -11,11 +11,16 @@ func (l Line) String() string { return l.Label + ": " + l.Value }
 // Who is what a reader calls the person.
 type Who string
 
-// Only a host has a guest.
-const (
-	Guest     Who = "Guest"
-	Colleague Who = "Colleague"
-)
+// Colleague is the word for a volunteer.
+const Colleague Who = "Colleague"
+
+// For only calls someone a guest to their host.
+func For(isHost bool) Who {
+	if isHost {
+		return "Guest"
+	}
+	return Colleague
+}
 
 // Lines returns the details that are known.
 func (w Who) Lines(phone, email, preferred string) []Line {

@@ -64,3 +64,11 @@ func TestAGuestWhoLandsAfterTheStayIsNotExpected(t *testing.T) {
 	expect.Equal(t, p.InDoubt(), true)
 	expect.Contains(t, fmt.Sprint(p.Changes()), "arrives after the booking ends")
 }
+
+func TestOnlyAHostHasAGuest(t *testing.T) {
+	drive := pickup(coming.Guest{Email: "ada@example.org"})
+	stay := drive
+	stay.Room, stay.Help = m.ID{1}, 0
+	expect.Equal(t, drive.Contacts()[0].Label, "Colleague’s phone")
+	expect.Equal(t, stay.Contacts()[0].Label, "Guest’s phone")
+}

@@ -85,7 +85,7 @@ func (p *Plan) Lines() []Line {
 	} else if p.Help == marketplace.OfferPickup {
 		going := notKnown
 		if p.Going != "" {
-			going = p.Going + ". The full address is in the guest’s arrival pack."
+			going = p.Going + ". The full address is in your colleague’s arrival pack."
 		}
 		all = append(all, Line{"Going to", going})
 	}
@@ -164,16 +164,17 @@ func (g Guest) correctedName() []Line {
 
 // Contacts returns who to phone.
 func (p *Plan) Contacts() []Line {
+	who := reach.For(p.IsStay())
 	all := p.perGuest(func(g Guest) (lines []Line) {
 		switch p.State {
 		case Confirmed, Started:
 			lines = g.correctedName()
-			for _, l := range reach.Guest.Lines(g.Phone.words(), g.Email, g.ContactBy) {
+			for _, l := range who.Lines(g.Phone.words(), g.Email, g.ContactBy) {
 				lines = append(lines, Line(l))
 			}
 			return lines
 		case Asked, Accepted:
-			return []Line{{"Guest’s phone", "shared once the booking is confirmed"}}
+			return []Line{{string(who) + "’s phone", "shared once the booking is confirmed"}}
 		default:
 			return nil
 		}

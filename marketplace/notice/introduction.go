@@ -155,13 +155,7 @@ func (g Given) IsBounce() bool {
 	return mustArrive(g.Key) && g.Outcome == marketplace.NoticeRefused
 }
 
-// who only calls someone a guest to their host.
-func (a *Agreement) who() reach.Who {
-	if a.Room.IsZero() {
-		return reach.Colleague
-	}
-	return reach.Guest
-}
+func (a *Agreement) who() reach.Who { return reach.For(!a.Room.IsZero()) }
 
 func (a *Agreement) nameLabel() string { return string(a.who()) + "’s name" }
 

@@ -133,7 +133,7 @@ var comings = map[string]func(*mailing){
 		p.wait(1)
 		p.edit(func(a *m.ArrivalSeen) { a.Facts.At += 600 })
 		lands := was.At + 2400
-		p.expects(p.host, "now lands at LHR on "+lands.String()+", instead of "+was.At.String(), "“Stop helping”", "address is in the guest’s arrival pack")
+		p.expects(p.host, "now lands at LHR on "+lands.String()+", instead of "+was.At.String(), "“Stop helping”", "address is in your colleague’s arrival pack")
 
 		p.do(p.lead, m.AskVolunteer{Arrival: p.guest, Instead: was.Pairing})
 		next := p.lift().Pairing

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"settle.example/settle/internal/feature/outing"
+	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/marketplace"
 )
 
@@ -54,12 +55,9 @@ func (n *Notice) duties() (text string) {
 	return text + " If you do not already know your guest, we will give you their name separately."
 }
 
-// whoMakesContact stops both from waiting, because a colleague who asks for help is told that the volunteer will get in touch.
-// A buddy's duties already say so.
 func (n *Notice) whoMakesContact() []string {
-	meets := n.Help == marketplace.OfferMentor || n.Help == marketplace.OfferCoach || n.Help == marketplace.OfferHousing
-	if meets && (n.Key.Kind == kindConfirmed || n.Key.Kind == kindIntroduction) {
-		return []string{"Your colleague will expect you to get in touch and arrange your first meeting."}
+	if ask := waiting.MakeContact(n.Help); ask != "" && (n.Key.Kind == kindConfirmed || n.Key.Kind == kindIntroduction) {
+		return []string{ask}
 	}
 	return nil
 }

@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/coming"
 )
@@ -91,6 +92,8 @@ func (s *screen) nextStep(g group) string {
 	case !p.WantsToMove.IsZero():
 		return "This person wants to move. This was reported to their recruitment lead in Settle on " + p.WantsToMove.Long() +
 			". Their host will not be told."
+	case p.State == marketplace.PairingAccepted && len(p.Contacts) == 0 && isOwn(s.desk.Me(), p):
+		return waiting.MakeContact(p.Kind)
 	}
 	return ""
 }

@@ -72,6 +72,8 @@ func TestWhatAPairingShows(t *testing.T) {
 		{ongoing(m.OfferBuddy, 83), "Time to get in touch", "Mark as finished"},
 		{ongoing(m.OfferBuddy, 84), "Mark as finished", "of 12"},
 		{ongoing(m.OfferMentor, 30), "Week\n5\n", "Time to get in touch"},
+		{ongoing(m.OfferMentor, 1), "will expect you to get in touch", "Time to get in touch"},
+		{ongoing(m.OfferMentor, 1, m.ContactLogged{On: date(21)}), "Last in touch\ntoday", "will expect you"},
 		{ongoing(m.OfferBuddy, 30, m.ContactLogged{On: date(21)}), "Last in touch\ntoday", "We met today"},
 	} {
 		desk := pageWith(t, c.row)

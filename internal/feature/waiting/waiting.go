@@ -51,6 +51,14 @@ func (l List) Doubt() string {
 // AnswerThem is the advice about an emailed request for help, because Settle does not answer it.
 const AnswerThem = "Reply to say that you are looking for a volunteer, who will contact them."
 
+// MakeContact asks a volunteer to keep that promise. It is empty for a buddy, who has a weekly task, and for other help.
+func MakeContact(kind marketplace.OfferKind) string {
+	if kind == marketplace.OfferMentor || kind == marketplace.OfferCoach || kind == marketplace.OfferHousing {
+		return "Your colleague will expect you to get in touch and arrange your first meeting."
+	}
+	return ""
+}
+
 // Person is someone who is waiting. Queries share the Journey, so it must not be changed.
 type Person struct {
 	*marketplace.Journey

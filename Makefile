@@ -93,16 +93,15 @@ lint: export GOGC ?= 100
 lint:
 	@scripts/deps.sh window shell
 	shellcheck -x scripts/*.sh .ci/run packaging/debian/*.p*
-	. scripts/flags.sh; tool=$$(scripts/tools.sh golangci-lint); "$$tool" run ./...
+	. scripts/flags.sh; tool=$$(scripts/tools.sh); "$$tool" run ./...
 	. scripts/flags.sh; scripts/deadcode.sh
-	. scripts/flags.sh; scripts/apidiff.sh
 
 vulnerabilities:
 	@scripts/deps.sh window
 	scripts/vulnerabilities.sh
 
 fmt:
-	. scripts/flags.sh; tool=$$(scripts/tools.sh golangci-lint); "$$tool" fmt
+	. scripts/flags.sh; tool=$$(scripts/tools.sh); "$$tool" fmt
 
 sim:
 	go test -tags trials ./app/simulation -run TestSimulation -v -count=1 -timeout 0 $(if $(SEED),-seed $(SEED),-seeds $(or $(SEEDS),10000))

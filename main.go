@@ -1,25 +1,6 @@
 // Settle is a desktop app that helps NHS staff to house and support colleagues from overseas. It has no server: each
 // computer holds the whole system, and shares its changes with the others. This package is only the window's entry point.
 // The command line is [settle.example/settle/app/settlectl], and its --json output is the simplest way in for a script.
-//
-// # Packages for other programs
-//
-// None of these needs a display. Start with the example in package setup, which opens a store, lists a room, books it and
-// counts the nights.
-//
-//   - [settle.example/settle/app/setup] sets up a system, or opens the one in a data folder.
-//   - [settle.example/settle/marketplace] has the records, the commands that change them and the types of queries.
-//   - [settle.example/settle/marketplace/sqlite] is the store, which runs commands and queries. It needs cgo.
-//   - [settle.example/settle/marketplace/intake] imports spreadsheets.
-//   - [settle.example/settle/marketplace/report] writes figures as text, CSV, XLSX, PDF or HTML.
-//   - [settle.example/settle/marketplace/markettest] is a marketplace in memory, for your tests.
-//   - [settle.example/settle/app/replication] shares a store with other computers.
-//   - [settle.example/settle/assets] has the reference data, such as trusts, workplaces and rents.
-//
-// The other packages under marketplace each hold one feature, such as payment or safety. Those under sync, and the rest of
-// app, are the parts of Settle's own programs, and you are unlikely to need them.
-//
-// A program that compiles against one release also compiles against the next.
 package main
 
 import (

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Fails if a function cannot be reached from any program. Four groups are exempt:
-# code for other packages' tests, exported names (every release keeps them), files
+# code for other packages' tests, exported names, files
 # that only serve such names, and the painter and window placing, which only Windows builds call.
 set -euo pipefail
 cd "$(dirname "$0")/.."

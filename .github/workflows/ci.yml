@@ -12,8 +12,6 @@ jobs:
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v6
-        with:
-          fetch-depth: 0 # scripts/apidiff.sh needs the last release
       - uses: actions/setup-go@v6
         with:
           go-version: 1.26.x # go.mod would give 1.26.0, without later fixes

@@ -48,7 +48,7 @@ func newPlacing(t *testing.T, program string) *placing {
 	p := &placing{desktop: newDesktop(t), program: program}
 	expect.NoError(t, p.store.Close())
 	p.dir, p.o.Now = dir, placingNow
-	p.settlectl("found", "--system=Trial", "--org=RA2", "--person=Lea Lead", "--rehearsal")
+	p.settlectl("found", "--system=Trial", "--org=RA2", "--person=Lea Lead", "--rehearsal", "--no-require-approval")
 	p.imports("rooms", placingRooms)
 	p.lands(placingNights.From)
 	var err error

@@ -55,7 +55,7 @@ joins() {
 echo 'Two people join, and only their invitations are carried'
 set_up_syncthing sue tom hana
 echo 'Not for Settle' >sue-drive/Settle/Rota.txt
-act sue found --system 'Folder trial' --org RA2 --person 'Sue Parker' --roles coordinator,registrar --rehearsal
+act sue found --system 'Folder trial' --org RA2 --person 'Sue Parker' --roles coordinator,registrar --rehearsal --no-require-approval
 act sue folder use sue-drive/Settle
 open_settle sue
 joins tom 'Tom Lead' RTP lead

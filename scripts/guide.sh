@@ -47,7 +47,7 @@ $2,host@example.org,07700 900101,"$3",GU2 7XH,120,Bills,2,0,${4:+4},yes,Up a ste
 Nora Field,nora@example.org,07700 900123,1 Invented Lane,GU1 1AA,90,Bills,1,0,,,
 CSV
   printf '%s\n' 'Your name,Work email,Mobile,How can you help?,Seats' 'Tobias Reed,tobias@example.org,07700 900102,Airport pickup,4' >driver.csv
-  act found --system Trial --org RA2 --person 'Bea Moss' --rehearsal
+  act found --system Trial --org RA2 --person 'Bea Moss' --rehearsal --no-require-approval
   act import arrivals arrivals.csv
   act import people form.csv
   act import rooms form.csv

@@ -25,7 +25,7 @@ A2,Farida,Yusuf,Midwife,RA2,GU2 7XX,LHR,2027-01-14T06:05,28
 END
 
 now=2026-11-24T09:00:00Z
-ctl found --system Trial --org RA2 --person 'Ada Price' --rehearsal
+ctl found --system Trial --org RA2 --person 'Ada Price' --rehearsal --no-require-approval
 ctl import rooms rooms.csv
 ctl import arrivals arrivals.csv
 arrival=$(ctl arrivals | jq -r '.[0].arrival')

@@ -55,7 +55,7 @@ book() {
 }
 
 now=2027-01-04T09:00:00Z
-only=null step ada found --system Trial --org RA2 --person 'Ada Price' --rehearsal
+only=null step ada found --system Trial --org RA2 --person 'Ada Price' --rehearsal --no-require-approval
 # Each release may have newer built-in averages.
 only=null step ada cap set --average Guildford=£150 --percent 80 --source Survey
 step ada pays --nights 21 --when weekly

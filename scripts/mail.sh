@@ -92,7 +92,7 @@ act lead mail test --to it@example.org "${flags[@]}"
 await 'test email over TLS' 1 delivered 'with ESMTPS'
 
 echo 'A trust names its node, which is not a lead, and imports its form'
-act office found --system Trial --org RA2 --person 'Alex Example' --roles coordinator,registrar,lead --rehearsal
+act office found --system Trial --org RA2 --person 'Alex Example' --roles coordinator,registrar,lead --rehearsal --no-require-approval
 act office invite --org RA2 --person 'Bea Moss' --roles lead --out lead.txt
 act office invite --org RA2 --person 'IT department' --roles volunteer --out node.txt
 start_node office

@@ -141,7 +141,7 @@ until_true() {
 }
 
 say 'Founding, and joining by invitation'
-ctl a1 found --system 'Surrey rehearsal' --org RA2 --person 'Quillon Zephyrine' --rehearsal --roles coordinator,registrar,lead,host >/dev/null
+ctl a1 found --system 'Surrey rehearsal' --org RA2 --person 'Quillon Zephyrine' --rehearsal --no-require-approval --roles coordinator,registrar,lead,host >/dev/null
 start a1
 listening() { [ "$(ctl "$1" status | jq -r '.connected')" = true ]; }
 until_true 20 'a1 is up' listening a1

@@ -30,7 +30,7 @@ push() { choose "$1 push button"; }
 
 printf '%s\n' ref,given_name,family_name,profession,trust_ods,work_site_postcode,arrival_airport,arrival_local,nights_wanted \
   'A1,Anjali,Menon,Registered nurse,RA2,GU2 7XX,LHR,2026-12-05T06:05,28' >"$work/arrivals.csv"
-office found --system Trial --org RA2 --person 'Ada Price' --rehearsal >/dev/null
+office found --system Trial --org RA2 --person 'Ada Price' --rehearsal --no-require-approval >/dev/null
 office import arrivals "$work/arrivals.csv" >/dev/null
 start_screen 1280x800 -nolisten unix
 start_bus

@@ -62,7 +62,7 @@ rooms=$(rows "$folder/rooms.csv" 1)
 priceless=$(rows "$folder/rooms.csv" 'c("rent_week_gbp") == ""')
 people=$(rows "$folder/arrivals.csv" 1)
 
-ctl 0 found --system 'Trial' --org S9B9J --person 'Alex Example' --roles coordinator,registrar,lead,host --rehearsal
+ctl 0 found --system 'Trial' --org S9B9J --person 'Alex Example' --roles coordinator,registrar,lead,host --rehearsal --no-require-approval
 
 ctl 4 import rooms "$folder/rooms.csv" --unavailable "$folder/rooms_unavailable.csv" --rejects "$work/rejects.csv"
 accepted=$(told .accepted)

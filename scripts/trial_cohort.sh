@@ -28,7 +28,7 @@ clashes() {
 asked() { on "$1" bookings --state requested --arrival "$2" | jq -r '.[].room'; }
 step() { on "$1" journey "$2" | jq -r --arg s "$3" '.steps[] | select(.step == $s) | .state'; }
 
-act hub found --system Trial --org S9B9J --person 'Alex Example' --roles coordinator,registrar,lead,host --rehearsal
+act hub found --system Trial --org S9B9J --person 'Alex Example' --roles coordinator,registrar,lead,host --rehearsal --no-require-approval
 act hub invite --org RA2 --person 'Bea Moss' --roles lead --out bea.txt
 act hub invite --org RTK --person 'Cai Rees' --roles lead --out cai.txt
 act hub invite --org RA2 --person 'Dev Shah' --roles lead,host --out dev.txt

@@ -26,7 +26,7 @@ volunteers_answer() {
   done
 }
 
-act hub found --system Trial --org S9B9J --person 'Alex Example' --roles coordinator,registrar,lead --rehearsal
+act hub found --system Trial --org S9B9J --person 'Alex Example' --roles coordinator,registrar,lead --rehearsal --no-require-approval
 act hub invite --org RA2 --person 'Bea Moss' --roles lead --out bea.txt
 act hub invite --org RTK --person 'Cai Rees' --roles lead --out cai.txt
 act hub invite --org RA2 --person 'Dev Shah' --roles lead,volunteer --out dev.txt

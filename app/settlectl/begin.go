@@ -27,7 +27,7 @@ type foundCmd struct {
 	Recovery        string            `placeholder:"FILE" type:"path" help:"Where to save the recovery file. Default: the data folder."`
 	PassphraseFile  string            `placeholder:"FILE" type:"path" help:"Protect the recovery file with a passphrase. Enter the name of a file that has the passphrase on its first line."`
 	MailDomains     string            `placeholder:"DOMAINS" help:"Email guests’ names and flights to confirmed hosts and volunteers at these work domains, such as nhs.net. Default: automatic emails do not name guests."`
-	RequireApproval bool              `help:"Only place people with hosts and volunteers whose checks have been recorded. Default: approval is optional, and Settle only warns."`
+	RequireApproval bool              `default:"true" negatable:"" help:"Only place people with hosts and volunteers whose checks have been recorded. Default: approval is required."`
 	contactFlags
 }
 

@@ -40,6 +40,8 @@ func TestReleasedMonth(t *testing.T) {
 		expect.AtLeast(t, len(steps), 1)
 		// One answer is corrected. A request made on a Thursday expired on the Sunday, and now has 3 working days.
 		steps = bytes.ReplaceAll(steps, []byte(`"deadline":"2027-02-07T09:00:00Z"`), []byte(`"deadline":"2027-02-09T09:00:00Z"`))
+		// The upgrade step for 0.13.0, which requires approval by default.
+		steps = bytes.ReplaceAll(steps, []byte(`"found","--system"`), []byte(`"found","--no-require-approval","--system"`))
 		ids := map[string]string{}
 		for line := range bytes.Lines(steps) {
 			var then struct {
@@ -76,7 +78,7 @@ func TestReleasedExports(t *testing.T) {
 		run := func(args ...string) any {
 			return answerOf(t, 0, append([]string{"--data=data", "--now=2027-01-04T10:00:00Z", "--json"}, args...)...)
 		}
-		run("found", "--system=Next", "--org=RA2", "--person=Ada Price", "--rehearsal")
+		run("found", "--system=Next", "--org=RA2", "--person=Ada Price", "--rehearsal", "--no-require-approval")
 		files := []string{"rooms.csv", "unavailable.csv", "offers.csv", "arrivals.csv"}
 		_, err := os.Stat("stays.csv")
 		hasStays := err == nil

@@ -64,6 +64,7 @@ const leadsEveryone = "coordinator,registrar,lead"
 func found(b *testing.B, program, roles string) computer {
 	c := computer{b, program, b.TempDir(), now}
 	c.run("found", "--system=Trial", "--org=RA2", "--person=Alex Example", "--roles", roles, "--rehearsal")
+	c.run("approvals", "--require=no") // the last release lacks found's option
 	return c
 }
 

@@ -66,7 +66,7 @@ func (s *system) doAll(n int, command func(i int) marketplace.Command) []marketp
 }
 
 func (s *system) found() {
-	s.run("found", "--system=Bench", "--org=RA2", "--person=Alex Example", "--roles=coordinator,registrar,lead", "--rehearsal")
+	s.run("found", "--system=Bench", "--org=RA2", "--person=Alex Example", "--roles=coordinator,registrar,lead", "--rehearsal", "--no-require-approval")
 	s.Store = must(sqlite.Open(s.b.Context(), s.dir, sqlite.Options{Now: func() time.Time { return s.now }}))
 	s.b.Cleanup(func() { must(0, s.Close()) })
 }

@@ -6,8 +6,6 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
-	"maps"
-	"math"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite/db"
@@ -35,9 +33,16 @@ func (s *Store) Verify(ctx context.Context, progress Progress) (Report, error) {
 	var r Report
 	err := s.readers.look(ctx, func(q querier) error {
 		v := &verification{q: q, s: s, report: &r, progress: progress}
-		return v.run(ctx)
+		return v.run(ctx, v.pages, v.count, v.logs, v.privates, v.photos, v.folds)
 	})
 	return r, err
+}
+
+// isLogSound is the part of Verify that covers what Settle could not rebuild. The caller checks the pages.
+func (s *Store) isLogSound(ctx context.Context, q querier) (bool, error) {
+	v := &verification{q: q, s: s, report: &Report{}}
+	err := v.run(ctx, v.count, v.logs, v.privates, v.photos)
+	return !v.logBad, err
 }
 
 type verification struct {
@@ -49,10 +54,11 @@ type verification struct {
 	total    int
 	names    map[marketplace.DeviceID]string
 	logBad   bool
+	parts    privateCheck
 }
 
-func (v *verification) run(ctx context.Context) error {
-	for _, check := range []func(context.Context) error{v.pages, v.count, v.logs, v.privates, v.photos, v.folds} {
+func (v *verification) run(ctx context.Context, checks ...func(context.Context) error) error {
+	for _, check := range checks {
 		if err := check(ctx); err != nil {
 			return err
 		}
@@ -73,7 +79,7 @@ func (v *verification) problem(log bool, format string, args ...any) {
 	}
 }
 
-const adviceRestore = "Restore your latest backup with settlectl restore."
+const adviceRestore = "Restore a backup from before the damage (settlectl restore), or join again with a new invitation."
 
 func (v *verification) pages(ctx context.Context) error {
 	sound := true // one sentence for all that is wrong
@@ -131,80 +137,6 @@ func (v *verification) step() {
 	if v.progress != nil && (v.done%1024 == 0 || v.done == v.total) {
 		v.progress(v.done, v.total)
 	}
-}
-
-// privates checks that each private part matches its entry's hash and its rows in the table text.
-func (v *verification) privates(ctx context.Context) error {
-	bad, text := 0, 0
-	err := eachPart(ctx, v.q, 0, math.MaxInt64, func(row int64, state oplog.PrivateState, private []byte) error {
-		if state != oplog.Present {
-			return nil
-		}
-		v.report.Private++
-		var body []byte
-		if _, err := one(ctx, v.q, `SELECT body FROM entry WHERE id = ?`, []any{row}, &body); err != nil {
-			return err
-		}
-		e, err := oplog.DecodeBody(oplog.Position{Seq: seqOfRow(row)}, body)
-		if err != nil {
-			return nil // the check of the chain has reported it
-		}
-		if e.CheckPrivate(private) != nil {
-			bad++
-			return nil
-		}
-		same, err := v.sameText(ctx, row, private)
-		if !same {
-			text++
-		}
-		return err
-	})
-	if errors.Is(err, db.ErrDamaged) {
-		bad, err = bad+1, nil
-	}
-	if err != nil {
-		return err
-	}
-	stray, err := v.strayText(ctx)
-	if err != nil {
-		return err
-	}
-	if bad > 0 {
-		v.problem(true, "%s been damaged or altered. %s", count(bad, "address, message or other private detail has", "addresses, messages or other private details have"), adviceRestore)
-	}
-	if n := text + stray; n > 0 {
-		v.problem(true, "%s been damaged or altered. %s", count(n, "title or description has", "titles or descriptions have"), adviceRestore)
-	}
-	return nil
-}
-
-// strayText counts texts whose private part is not here.
-func (v *verification) strayText(ctx context.Context) (n int, err error) {
-	err = v.q.each(ctx, `SELECT entry FROM text WHERE entry NOT IN (SELECT entry FROM part WHERE bytes IS NOT NULL)`, nil, func(scan scanner) error {
-		var row int64
-		if err := scan(&row); err != nil {
-			return err
-		}
-		state, err := partState(ctx, v.q, row)
-		if state != oplog.Present {
-			n++
-		}
-		if errors.Is(err, db.ErrDamaged) {
-			return nil // already reported
-		}
-		return err
-	})
-	return n, err
-}
-
-func (v *verification) sameText(ctx context.Context, row int64, private []byte) (bool, error) {
-	want := map[uint]string{}
-	var p oplog.Private
-	if p.UnmarshalBinary(private) == nil && p.Text != nil {
-		want = p.Text
-	}
-	have, err := collectMap[uint, string](ctx, v.q, `SELECT field, value FROM text WHERE entry = ?`, []any{row})
-	return maps.Equal(want, have), err
 }
 
 func (v *verification) photos(ctx context.Context) error {
@@ -315,7 +247,7 @@ func (v *verification) logs(ctx context.Context) error {
 	return err
 }
 
-// log checks one hash chain and its signed heads.
+// log checks one hash chain, its signed heads and its private parts.
 func (v *verification) log(ctx context.Context, id marketplace.DeviceID, l deviceLog, system oplog.Hash) error {
 	v.report.Devices++
 	at := oplog.Position{Device: oplog.DeviceID(id), Seq: 1, Prev: system}
@@ -325,12 +257,13 @@ func (v *verification) log(ctx context.Context, id marketplace.DeviceID, l devic
 	if err != nil {
 		return err
 	}
+	var row int64
+	var hash oplog.Hash
+	var body []byte
+	columns := []any{&row, &hash, &body} // see readRun
 	err = v.q.each(ctx, `SELECT id, hash, body FROM entry WHERE id BETWEEN ? AND ? ORDER BY id`,
 		[]any{rowID(l.number, 0), rowID(l.number, maxSeq)}, func(scan scanner) error {
-			var row int64
-			var hash oplog.Hash
-			var body []byte
-			if err := scan(&row, &hash, &body); err != nil {
+			if err := scan(columns...); err != nil {
 				return err
 			}
 			v.report.Entries++
@@ -355,8 +288,11 @@ func (v *verification) log(ctx context.Context, id marketplace.DeviceID, l devic
 				}
 			}
 			at.Seq, at.Prev = at.Seq+1, hash
-			return nil
+			return v.parts.add(ctx, v.q, row, e.PrivateHash)
 		})
+	if err == nil {
+		err = v.parts.flush(ctx, v.q)
+	}
 	_, signed := heads[l.tip.Seq]
 	if err == nil && !signed && l.tip.Seq > 0 {
 		if signed, err = v.proven(ctx, l, system); err != nil {

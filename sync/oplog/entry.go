@@ -28,10 +28,11 @@ type Position struct {
 // "settle/entry/1" ‖ device ‖ seq as 8 bytes, big-endian ‖ prev ‖ body. That of
 // a system's founding entry is the system id.
 func (p Position) Hash(body []byte) Hash {
-	return p.hash(make([]byte, 0, positionSize+len(body)), body)
+	return p.hash(make([]byte, 0, onStack), body)
 }
 
-const positionSize = len(tagEntry) + len(DeviceID{}) + 8 + len(Hash{})
+// onStack is the size of a buffer that hashes most entries and private parts without allocating.
+const onStack = 2048
 
 // hash is Hash with a reusable buffer.
 func (p *Position) hash(buf, body []byte) Hash {

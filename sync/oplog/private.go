@@ -69,7 +69,7 @@ func NewPrivate(text map[uint]string, sealed ...SealedBox) Private {
 // HashPrivate returns what a header holds of a private part: SHA-256 of
 // "settle/private/1" ‖ its bytes.
 func HashPrivate(private []byte) Hash {
-	return hashPrivate(make([]byte, 0, len(tagPrivate)+len(private)), private)
+	return hashPrivate(make([]byte, 0, onStack), private)
 }
 
 // hashPrivate is HashPrivate with a reusable buffer.

@@ -10,6 +10,7 @@ import (
 	"os/signal"
 	"runtime"
 	"sync"
+	"sync/atomic"
 	"syscall"
 	"time"
 
@@ -89,7 +90,8 @@ type App struct {
 
 	attachReader func() (done bool) // see tryReader
 
-	passphrase string // of the folder, where it is locked with one
+	passphrase      string      // of the folder, where it is locked with one
+	unlockedToPrint atomic.Bool // the recovery file has to be locked again
 
 	shellWork    *ui.Work // the part of work that ends with the shell
 	dirAfterDemo string   // the data folder, while dir is the demo's
@@ -241,6 +243,8 @@ type opened struct {
 	joining   *replication.Joining // nil for a member
 	demo      bool
 	reference *assets.Reference
+
+	askAboutRecovery bool
 }
 
 func (a *App) begin(ctx context.Context) (opened, error) {
@@ -259,6 +263,9 @@ func (a *App) begin(ctx context.Context) (opened, error) {
 		return opened{}, err
 	}
 	if start.demo, err = setup.IsDemo(ctx, a.store, me); err != nil {
+		return opened{}, err
+	}
+	if start.askAboutRecovery, err = a.mustAskAboutRecovery(ctx, me); err != nil {
 		return opened{}, err
 	}
 	joining, waits, err := replication.Waits(ctx, a.store)
@@ -300,14 +307,25 @@ func (a *App) show(start opened, err error) {
 	a.openFiles()
 }
 
-func (a *App) enter(start opened) {
+// firstRoute returns the page to start at.
+func (a *App) firstRoute(start opened) ui.Route {
 	route, err := ui.ParseRoute(a.o.Route)
-	if err != nil || a.o.Route == "" {
-		route = ui.To(ui.PageHome)
+	switch {
+	case a.founded && start.me.Rehearsal:
+		return ui.To(ui.PageScheme)
+	case a.founded:
+		return ui.Safekeeping().Set("then", "scheme")
+	case start.askAboutRecovery && !start.demo:
+		return ui.Safekeeping()
+	case err != nil || a.o.Route == "":
+		return ui.To(ui.PageHome)
 	}
-	if a.founded {
-		route, a.founded = ui.To(ui.PageScheme), false
-	}
+	return route
+}
+
+func (a *App) enter(start opened) {
+	route := a.firstRoute(start)
+	a.founded = false
 	a.connection = connect(a.store, start.me.Org, start.settings, a.share)
 	var leaveDemo func()
 	a.inDemo = start.demo || a.dirAfterDemo != ""
@@ -388,6 +406,7 @@ func (a *App) close() {
 		a.unlock()
 	}
 	if a.store != nil {
+		machine{a}.EndPrinting()
 		autobackup.BeforeClosing(a.store, time.Now()) // for a shutdown, or changes that came after backUpThen
 		if err := a.store.Close(); err != nil {
 			ui.LogFailure(a.close, err)

@@ -3,13 +3,14 @@ package app
 import (
 	"context"
 	"errors"
+	"os"
+	"path/filepath"
 	"time"
 
 	"settle.example/settle/app/replication"
 	"settle.example/settle/app/setup"
 	"settle.example/settle/app/ui/firstrun"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 )
@@ -39,32 +40,23 @@ func (f *firstRun) Found(ctx context.Context, given firstrun.Founding) error {
 	s, err := setup.Found(ctx, f.a.dir, f.a.reference, setup.Founding{
 		System: given.System, Person: given.Person, Org: given.Org, Roles: given.Roles, Rehearsal: given.Rehearsal,
 		Recovery: given.Recovery, Passphrase: given.Passphrase, Board: given.Board, OrgName: given.OrgName, Postcode: given.Postcode,
+		RequireApproval: given.RequireApproval, MailDomains: given.MailDomains,
 	}, f.options())
 	if err != nil {
 		return err
 	}
 	f.a.founded = true
-	if given.RequireApproval {
-		policy := safety.UsualPolicy()
-		policy.Required = true
-		_, err = s.Do(context.WithoutCancel(ctx), policy) // the system exists by now
-	}
-	if err == nil && given.MailDomains != "" {
-		_, err = s.Do(context.WithoutCancel(ctx), marketplace.SetMailDomains{Domains: given.MailDomains})
-	}
-	if err == nil {
-		_, err = s.Do(context.WithoutCancel(ctx), marketplace.ChooseSteps{Short: true})
-	}
+	_, err = s.Do(context.WithoutCancel(ctx), marketplace.ChooseSteps{Short: true}) // the system exists by now
 	return errors.Join(err, s.Close())
 }
 
 // Restore brings a backup back into the folder.
-func (f *firstRun) Restore(ctx context.Context, file, recovery, passphrase string, progress func(done, total int)) (string, error) {
+func (f *firstRun) Restore(ctx context.Context, given firstrun.Restoring, progress func(done, total int)) (string, error) {
 	if err := f.release(); err != nil {
 		return "", err
 	}
-	s, restored, err := sqlite.Restore(ctx, file, f.a.dir, sqlite.Restoring{
-		Recovery: recovery, Passphrase: passphrase, Progress: progress, Options: f.options(),
+	s, restored, err := sqlite.Restore(ctx, given.File, f.a.dir, sqlite.Restoring{
+		Recovery: given.Recovery, Passphrase: given.Passphrase, AsRegistrar: given.AsRegistrar, Progress: progress, Options: f.options(),
 	})
 	if errors.Is(err, marketplace.ErrLocked) {
 		f.a.passphrase = "" // a wrong guess must not lock the next key
@@ -107,7 +99,11 @@ func (f *firstRun) SetAside() (string, error) {
 	if err := f.release(); err != nil {
 		return "", err
 	}
-	return moveAside(f.a.dir, "locked")
+	aside, err := moveAside(f.a.dir, "locked")
+	if err == nil { // a usable recovery file must stay where Settle asks about it, and can lock it
+		_ = os.Rename(filepath.Join(aside, sqlite.RecoveryName), filepath.Join(f.a.dir, sqlite.RecoveryName)) // there is rarely one
+	}
+	return aside, err
 }
 
 // Open opens the folder again and shows what it finds.

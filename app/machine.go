@@ -5,16 +5,15 @@ import (
 	"context"
 	"io"
 	"io/fs"
-	"os"
 	"path/filepath"
 	"time"
 
 	"settle.example/settle/app/internal/autobackup"
+	"settle.example/settle/app/internal/location"
 	"settle.example/settle/app/internal/logfile"
 	"settle.example/settle/app/setup"
 	"settle.example/settle/app/ui/settings"
 	"settle.example/settle/internal/feature/backupplan"
-	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 )
 
@@ -24,7 +23,6 @@ type machine struct{ a *App }
 var (
 	_ settings.Machine = machine{}
 	_ settings.Desktop = machine{}
-	_ settings.Backups = machine{}
 )
 
 // WriteLog writes the log, which the demo shares with the data folder.
@@ -37,7 +35,7 @@ func (m machine) Folder() string { return m.a.dir }
 
 // State looks at the disk.
 func (m machine) State() (settings.State, error) {
-	now := settings.State{Recovery: m.recovery()}
+	now := settings.State{Recovery: m.Recovery()}
 	way, err := m.a.store.Protection()
 	if err != nil {
 		return now, err
@@ -76,15 +74,6 @@ func (m machine) size() (int64, error) {
 	return total, err
 }
 
-// recovery returns the recovery file's path while it lies beside the data.
-func (m machine) recovery() string {
-	path := filepath.Join(m.a.dir, sqlite.RecoveryName)
-	if _, err := os.Stat(path); err != nil {
-		return ""
-	}
-	return path
-}
-
 // Backup copies everything into one file.
 func (m machine) Backup(ctx context.Context, file string, progress func(done, total int)) error {
 	_, err := setup.Backup(ctx, m.a.store, file, progress)
@@ -94,6 +83,12 @@ func (m machine) Backup(ctx context.Context, file string, progress func(done, to
 // BackupPlan returns the state of automatic backups.
 func (m machine) BackupPlan(ctx context.Context) (backupplan.Plan, error) {
 	return autobackup.Plan(ctx, m.a.store)
+}
+
+// SuggestBackupFolder returns a folder that is likely to suit.
+func (m machine) SuggestBackupFolder() (folder string, local bool) {
+	folder = location.ForBackups()
+	return folder, location.OnThisComputer(folder)
 }
 
 // UseBackupFolder turns automatic backups on.

@@ -71,7 +71,7 @@ func (a *App) screens() map[ui.Page]ui.Maker {
 		},
 		ui.PageScheme:   func(d ui.Desk, r ui.Route) ui.Screen { return scheme.New(d, seen, r) },
 		ui.PageCap:      func(d ui.Desk, r ui.Route) ui.Screen { return capscreen.New(d, seen, r) },
-		ui.PageSettings: func(d ui.Desk, _ ui.Route) ui.Screen { return settings.New(d, a.store, machine{a}) },
+		ui.PageSettings: func(d ui.Desk, r ui.Route) ui.Screen { return settings.New(d, a.store, machine{a}, r) },
 		ui.PageSpeakUp:  func(d ui.Desk, r ui.Route) ui.Screen { return concerns.New(d, seen, r, xwidget.RealTime) },
 		ui.PageSharing:  func(d ui.Desk, _ ui.Route) ui.Screen { return sharing.New(d, seen, network{a}, time.Now) },
 	}

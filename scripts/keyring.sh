@@ -43,6 +43,7 @@ id=$(sed -n 2p "$data/keys/device.key")
 secret=$(secret-tool lookup service Settle username "$id")
 [ -n "$secret" ] || fail 'the keyring holds no secret'
 ! grep -rqF -- "$secret" "$data" || fail 'the secret lies in the data folder'
+! grep -rq '^settle recovery 1' "$data" || fail 'the recovery file is not locked'
 say 'the key is sealed, and its secret is in the keyring alone'
 
 invites || fail "with the keyring nothing can be written: $(cat "$HOME/err.txt")"

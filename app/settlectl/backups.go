@@ -1,11 +1,9 @@
 package main
 
 import (
-	"os"
 	"path/filepath"
 
 	"settle.example/settle/app/internal/autobackup"
-	"settle.example/settle/app/internal/location"
 	"settle.example/settle/internal/feature/backupplan"
 	"settle.example/settle/internal/synced"
 	"settle.example/settle/marketplace"
@@ -53,9 +51,8 @@ func (c *backupCmd) setUp(e *env, s *sqlite.Store) error {
 	if n := len(plan.Files); n > 0 && c.Folder != "" {
 		out.File = plan.Files[n-1]
 	}
-	recovery := filepath.Join(s.Dir(), sqlite.RecoveryName)
 	if c.MoveRecovery != "" {
-		if out.Recovery, err = location.MoveRecovery(e.ctx, s, recovery, c.MoveRecovery); err != nil {
+		if out.Recovery, err = autobackup.MoveRecovery(e.ctx, s, c.MoveRecovery); err != nil {
 			e.warn(plan.Sentence())
 			return err
 		}
@@ -68,18 +65,35 @@ func (c *backupCmd) setUp(e *env, s *sqlite.Store) error {
 		if c.Folder != "" {
 			showBackups(p, plan)
 			p.f("Backups are made while Settle or settlectl node is running, and after other settlectl commands.\n" +
-				"Parts of a backup are not encrypted, so do not share the folder. To restore a backup on a new computer, " +
-				"you will also need your scheme’s recovery file. Keep that file somewhere else.\n")
+				"They are encrypted. To restore one on a new computer, you will need your scheme’s recovery file. " +
+				"Keep that file somewhere else.\n")
 		}
 		if out.Recovery != "" {
 			p.f("The recovery file has been moved to %s. Keep it away from this computer.\n", line(out.Recovery))
 		}
 	})
-	if _, gone := os.Stat(recovery); gone == nil {
+	if s.Recovery().Path != "" {
 		e.say("One step is left. The recovery file is still on this computer, and would be lost with it. "+
 			"To move the file to a USB stick, run %s.", moveRecoveryLine)
 	}
 	return err
+}
+
+// lockRecovery locks a recovery file that would undo the passphrase or password store. It never changes a command's result.
+func (e *env) lockRecovery() {
+	if !e.store.Recovery().Exposed {
+		return
+	}
+	if err := e.store.LockRecovery(); err != nil {
+		e.say("Settle could not lock the recovery file in the data folder. %s", marketplace.Sentence(err))
+		return
+	}
+	e.sayRecoveryIsLocked(e.store.Recovery())
+}
+
+func (e *env) sayRecoveryIsLocked(r backupplan.Recovery) {
+	e.say("The recovery file is now locked in the data folder, and a copy of it will not work. %s "+
+		"To move it to a USB stick, run %s.", r.Risk(), moveRecoveryLine)
 }
 
 func (e *env) warnOfSyncedRecovery(file string) {

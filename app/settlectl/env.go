@@ -126,6 +126,7 @@ func (e *env) with(f func(s *sqlite.Store, me marketplace.Me) error) error {
 		err = f(e.store, me)
 	}
 	if e.store != nil { // a command that failed may still have saved something
+		e.lockRecovery()
 		e.backUpIfDue()
 	}
 	if err == nil && e.store != nil {

@@ -127,7 +127,10 @@ func (c *backupCmd) Run(e *env) error {
 			return err
 		}
 		recorded, err := setup.Backup(e.ctx, s, c.File, nil)
-		if err != nil {
+		damaged := errors.Is(err, sqlite.ErrBackedUpDamage)
+		if damaged {
+			e.say("%s", marketplace.Sentence(err))
+		} else if err != nil {
 			return err
 		}
 		if !recorded {
@@ -137,13 +140,18 @@ func (c *backupCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		return e.answer(struct {
-			File  string `json:"file"`
-			Bytes int64  `json:"bytes"`
-		}{c.File, info.Size()}, func(p *paper) {
-			p.f("The backup has been saved as %s. It does not include this computer's key, so restoring it on another "+
+		err = e.answer(struct {
+			File    string `json:"file"`
+			Bytes   int64  `json:"bytes"`
+			Damaged bool   `json:"damaged,omitempty"`
+		}{c.File, info.Size(), damaged}, func(p *paper) {
+			p.f("The backup has been saved as %s. It is encrypted, so restoring it on another "+
 				"computer needs the recovery file from when the system was set up. Store the 2 files separately.\n", c.File)
 		})
+		if err == nil && damaged {
+			return errPartial
+		}
+		return err
 	})
 }
 
@@ -194,7 +202,6 @@ func (c *statusCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		_, lost := os.Stat(filepath.Join(s.Dir(), sqlite.RecoveryName))
 		out := struct {
 			System     string   `json:"system"`
 			Rehearsal  bool     `json:"rehearsal"`
@@ -235,7 +242,7 @@ func (c *statusCmd) Run(e *env) error {
 			Backups backupsOut `json:"automatic_backups,omitzero"`
 		}{
 			me.System, me.Rehearsal, me.Person.String(), me.Name, me.Org, list(me.Roles.Names()), me.Device.String(), s.Dir(), size, len(vector),
-			vector.Entries(), counts[marketplace.Waiting], counts[marketplace.Unreadable], counts[marketplace.Void], lost == nil,
+			vector.Entries(), counts[marketplace.Waiting], counts[marketplace.Unreadable], counts[marketplace.Void], s.Recovery().Path != "",
 			shared.Connected, shared.Listens, shared.Linked(), shared.InStep, shared.Waits(), sharedAt, string(shared.Trouble), shared.TroubleAt,
 			shared.Proxy, shared.Photos, shared.PhotosForNode, int64(shared.Clock.Ahead.Seconds()), emails,
 			standing.Route, standing.IsStale(standing.Now), standing.IsBehind(), standing.Unreceived, standing.FolderProblem,
@@ -260,7 +267,7 @@ func (c *statusCmd) Run(e *env) error {
 			}
 			showBackups(p, backups)
 			if out.Recovery {
-				p.f("The recovery file is still in the data folder. Move it somewhere safe, away from this computer.\n")
+				p.f("The recovery file is still in the data folder. To move it somewhere safe, run %s.\n", moveRecoveryLine)
 			}
 		})
 	})

@@ -65,6 +65,7 @@ func (c *nodeCmd) Run(e *env) error {
 			}
 			defer stop()
 		}
+		e.lockRecovery() // other commands do this as they end
 		var background sync.WaitGroup
 		defer background.Wait()
 		ctx, stopBackground := context.WithCancel(e.ctx)

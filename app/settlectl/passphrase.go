@@ -31,7 +31,8 @@ func (c *setPassphraseCmd) Run(e *env) error {
 		} else if file == "" && way != identity.WayPassphrase {
 			file = os.Getenv(passphraseFile)
 		}
-		passphrase, err := firstLine(file)
+		given, err := readPassphrase(file)
+		passphrase := given.words
 		if err == nil && file == "" {
 			passphrase, err = e.askTwice()
 		}
@@ -97,7 +98,7 @@ func protection(way identity.Way) string {
 var protectionWords = map[identity.Way]string{
 	identity.WayPlain: "No password store is available, so this computer's key is in a file that only your account can read.",
 	identity.WayPassphrase: "This computer's key is locked with your passphrase. " +
-		"You cannot reset the passphrase if you forget it, so keep the recovery file safe.",
+		"You cannot reset the passphrase if you forget it, so keep the recovery file away from this computer.",
 	identity.WaySecret: "This computer's key is encrypted and protected by the computer's password store.",
 }
 

@@ -15,7 +15,7 @@ type recoverCmd struct {
 
 // Run recovers.
 func (c *recoverCmd) Run(e *env) error {
-	passphrase, err := firstLine(c.PassphraseFile)
+	given, err := readPassphrase(c.PassphraseFile)
 	if err != nil {
 		return err
 	}
@@ -30,7 +30,7 @@ func (c *recoverCmd) Run(e *env) error {
 				return err
 			}
 		}
-		if err := s.RecoverFrom(e.ctx, c.File, passphrase, stolen, since); err != nil {
+		if err := given.try(func(passphrase string) error { return s.RecoverFrom(e.ctx, c.File, passphrase, stolen, since) }); err != nil {
 			return err
 		}
 		me, err := s.Me(e.ctx)

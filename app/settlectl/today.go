@@ -72,8 +72,9 @@ const (
 	fewTasks     = 10 // are printed in full, as a summary would be no shorter
 )
 
-// firstStepLines has the command for each first step. The recovery file is moved outside Settle.
+// firstStepLines has the command for each first step.
 var firstStepLines = map[marketplace.TaskKind]string{
+	today.StepRecovery: moveRecoveryLine,
 	today.StepCap:      words("cap show"),
 	today.StepInvite:   commandLine(marketplace.InvitePerson{}),
 	today.StepRooms:    words("import rooms FILE"),
@@ -216,7 +217,7 @@ func showSummary(p *paper, a *today.Agenda) {
 	heading("Get started", len(a.FirstSteps))
 	for _, t := range a.FirstSteps {
 		showTasks(p, []marketplace.Task{t})
-		p.f("    %s: %s\n", today.KindOf(t.Kind).Button, line(cmp.Or(firstStepLines[t.Kind], a.RecoveryFile)))
+		p.f("    %s: %s\n", today.KindOf(t.Kind).Button, line(firstStepLines[t.Kind]))
 		p.f("    Skip: %s\n", words("today --skip", string(t.Kind)))
 	}
 	heading("Other leads’ work", len(a.Trusts))

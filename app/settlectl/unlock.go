@@ -3,30 +3,67 @@ package main
 import (
 	"errors"
 	"os"
+	"strings"
 
 	"golang.org/x/term"
 
 	"settle.example/settle/app/setup"
+	"settle.example/settle/internal/plaintext"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/sync/identity"
 )
 
 // passphraseFile is the environment variable that names a file whose first line is the passphrase of the data folder.
 const passphraseFile = "SETTLE_PASSPHRASE_FILE"
 
+// savedPassphrase is the first line of a file.
+type savedPassphrase struct {
+	words string // whichever program saved them
+	bytes string // up to 0.12.0, keys were locked with these, including any byte-order mark
+}
+
+// readPassphrase returns an empty passphrase if no file is named.
+func readPassphrase(path string) (savedPassphrase, error) {
+	if path == "" {
+		return savedPassphrase{}, nil
+	}
+	file, err := os.ReadFile(path)
+	if err != nil {
+		return savedPassphrase{}, marketplace.Errorf(marketplace.NotFound, "Settle cannot read the passphrase from %s. Check the file name.", path)
+	}
+	// In Windows, "echo words > file" saves a space after the words.
+	return savedPassphrase{words: strings.TrimSpace(firstLine(plaintext.Decode(file))), bytes: firstLine(string(file))}, nil
+}
+
+func firstLine(text string) string {
+	first, _, _ := strings.Cut(text, "\n")
+	return strings.TrimSuffix(first, "\r")
+}
+
+// try opens something with the words or, if they are wrong, with the bytes.
+func (p savedPassphrase) try(open func(passphrase string) error) error {
+	err := open(p.words)
+	if errors.Is(err, identity.ErrPassphrase) && p.bytes != p.words {
+		return open(p.bytes)
+	}
+	return err
+}
+
 // unlocking opens the store with the passphrase in SETTLE_PASSPHRASE_FILE. If it needs another, it prompts once at the
 // terminal and retries.
 func (e *env) unlocking(open func(o sqlite.Options) error) error {
-	passphrase, err := firstLine(os.Getenv(passphraseFile))
+	given, err := readPassphrase(os.Getenv(passphraseFile))
 	if err != nil {
 		return err
 	}
-	err = open(setup.Options(e.now, passphrase))
+	err = given.try(func(passphrase string) error { return open(setup.Options(e.now, passphrase)) })
 	if !errors.Is(err, marketplace.ErrLocked) {
 		return err
 	}
-	if passphrase == "" && atTerminal() {
-		if passphrase, err = e.askToUnlock(err); err != nil {
+	if given.words == "" && atTerminal() {
+		passphrase, err := e.askToUnlock(err)
+		if err != nil {
 			return err
 		}
 		return open(setup.Options(e.now, passphrase))

@@ -30,7 +30,7 @@ func Backup(ctx context.Context, s *sqlite.Store, file string, progress sqlite.P
 	if recorded {
 		_ = s.SetSetting(ctx, today.HideSetting(today.StepBackup), "done")
 	}
-	if !location.Within(file, s.Dir()) {
+	if !location.Within(file, s.Dir()) && !location.OnThisComputer(filepath.Dir(file)) {
 		_ = s.NoteBackup(ctx, last)
 	}
 	return recorded, nil

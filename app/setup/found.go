@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/region"
 	"settle.example/settle/marketplace/rents"
+	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -27,6 +28,9 @@ type Founding struct {
 	Board string // code of the integrated care board; empty is the organisation's own
 	// OrgName and Postcode describe an organisation that is not in the reference data. Org may then be empty.
 	OrgName, Postcode string
+
+	RequireApproval bool   // of hosts and volunteers
+	MailDomains     string // see [marketplace.SetMailDomains]
 }
 
 // Found founds a system in dir with the organisations of its board, and a cap for every rental area.
@@ -48,13 +52,31 @@ func Found(ctx context.Context, dir string, ref *assets.Reference, f Founding, o
 		Orgs: orgs, Cap: FirstCap(ref, marketplace.DateOf(now())),
 		Recovery: f.Recovery, Passphrase: f.Passphrase,
 	}, o)
-	if err != nil || own.Workplace == nil {
-		return s, err
+	if err != nil {
+		return nil, err
 	}
-	if _, err := s.Do(context.WithoutCancel(ctx), own.Workplace); err != nil {
-		return nil, errors.Join(err, s.Close())
+	for _, choice := range f.choices(own) {
+		if _, err := s.Do(context.WithoutCancel(ctx), choice); err != nil { // the system exists by now
+			return nil, errors.Join(err, s.Close())
+		}
 	}
 	return s, nil
+}
+
+// choices returns the commands that follow the founding entries.
+func (f Founding) choices(own region.AddEmployer) (all []marketplace.Command) {
+	if f.RequireApproval {
+		policy := safety.UsualPolicy()
+		policy.Required = true
+		all = append(all, policy)
+	}
+	if own.Workplace != nil {
+		all = append(all, own.Workplace)
+	}
+	if f.MailDomains != "" {
+		all = append(all, marketplace.SetMailDomains{Domains: f.MailDomains})
+	}
+	return all
 }
 
 // employer returns the founder's own organisation.

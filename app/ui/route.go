@@ -140,6 +140,9 @@ func PacksFor(arrivals []marketplace.ID) Route {
 	return To(PagePacks).Set("arrivals", strings.Join(ids, ","))
 }
 
+// Safekeeping returns the route that chooses where backups go, and moves or prints the recovery file.
+func Safekeeping() Route { return To(PageSettings).Set("view", "safekeeping") }
+
 // AlwaysOnComputer returns the route that sets up and lists always-on computers.
 func AlwaysOnComputer() Route { return peopleView("always-on") }
 

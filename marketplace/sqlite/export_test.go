@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 )
@@ -30,6 +31,11 @@ func Volatile(s *Store) error {
 	}
 	defer s.giveWriter(c)
 	return c.SkipFlushes()
+}
+
+// BackUpUnencrypted makes a backup as versions up to 0.12.0 did.
+func (s *Store) BackUpUnencrypted(ctx context.Context, file string) error {
+	return s.ask(ctx, func(a *asking) error { return db.Copy(ctx, file, a.querier.(reader).Conn, nil) })
 }
 
 // Flushes replaces a store's fsync.

@@ -161,7 +161,7 @@ func writeFolded(t *testing.T) {
 	fill(t, offline, random, l.runs(random, false))
 	for name, s := range map[string]*sqlite.Store{"season": season, "offline": offline, "copies": copiesWithAPast(t)} {
 		file := filepath.Join(t.TempDir(), name)
-		if err := s.Backup(t.Context(), file, nil); err != nil {
+		if err := s.BackUpUnencrypted(t.Context(), file); err != nil {
 			t.Fatal(err)
 		}
 		pack(t, file, foldedLogs+name+".db.gz")

@@ -1,6 +1,7 @@
 package sqlite
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
@@ -24,14 +25,11 @@ type Founding struct {
 	Orgs      []marketplace.RecordOrganisation
 	Cap       marketplace.SetCap
 
-	// Recovery is the path for the recovery keys; the default is RecoveryName in the data folder. Passphrase, if set,
-	// encrypts the file.
+	// Recovery is the path for the recovery keys; by default they wait in the data folder. Passphrase, if set, encrypts
+	// the file.
 	Recovery   string
 	Passphrase string
 }
-
-// RecoveryName is the default name of the recovery file in the data folder. Users should move it elsewhere.
-const RecoveryName = "recovery-key-keep-apart.txt"
 
 // Found creates a system in dir, with this device as its first member, and opens it. The recovery file is written
 // before the system is committed. It fails with Invalid if f is incomplete, and with Refused if dir already holds a
@@ -85,27 +83,41 @@ func (s *Store) found(ctx context.Context, facts marketplace.Founding, f Foundin
 	facts.Roots = [][32]byte{root.PublicKey()}
 	rand.Read(facts.Nonce[:]) // never fails: crypto/rand stops the program instead
 
-	path := f.Recovery
-	if path == "" {
-		path = filepath.Join(s.dir, RecoveryName)
-	}
-	written := false
+	var saved string
 	s.self.Store(self)
-	err = s.begin(ctx, facts, func(system oplog.Hash, rings []identity.Key) error {
-		err := identity.WriteRecovery(path, identity.Recovery{Name: f.System, Made: s.now(), System: system, Root: root, Rings: rings}, f.Passphrase)
-		written = err == nil
-		return recoveryError(err, path)
+	err = s.begin(ctx, facts, func(system oplog.Hash, rings []identity.Key) (err error) {
+		saved, err = s.saveRecovery(identity.Recovery{Name: f.System, Made: s.now(), System: system, Root: root, Rings: rings}, f)
+		return err
 	})
-	if err != nil && written {
-		err = errors.Join(err, os.Remove(path)) // its system was never committed
+	if err != nil && saved != "" {
+		err = errors.Join(err, os.Remove(saved)) // its system was never committed
 	}
 	return err
 }
 
+// saveRecovery writes a new system's recovery file, and returns its path. It never replaces another system's.
+func (s *Store) saveRecovery(keys identity.Recovery, f Founding) (path string, err error) {
+	switch earlier := s.Recovery().Path; {
+	case f.Recovery == "" && earlier != "":
+		path, err = earlier, fs.ErrExist
+	case f.Recovery == "" && s.isKeyProtected():
+		path = s.lockedRecoveryPath()
+		var text []byte
+		if text, err = identity.FormatRecovery(keys, f.Passphrase); err == nil {
+			err = identity.SaveLockedRecovery(path, text, s.device())
+		}
+	default:
+		path = cmp.Or(f.Recovery, s.plainRecoveryPath())
+		err = identity.WriteRecovery(path, keys, f.Passphrase)
+	}
+	if err != nil {
+		return "", recoveryError(err, path)
+	}
+	return path, nil
+}
+
 func recoveryError(err error, path string) error {
 	switch {
-	case err == nil:
-		return nil
 	case errors.Is(err, identity.ErrWeakPassphrase):
 		return passphraseError(err)
 	case errors.Is(err, fs.ErrExist):

@@ -198,7 +198,7 @@ func (s *Store) Proof(ctx context.Context, limit int) ([]*oplog.Run, error) {
 			}
 			if len(run.Records) > 1 { // the stored signature covers more entries, so sign the first one separately
 				if keys == nil {
-					keys, _ = s.keysHere()
+					keys, _ = s.locks.openAll(s.dir)
 				}
 				i := slices.IndexFunc(keys, func(k *identity.Device) bool { return k.ID() == id })
 				if i < 0 {
@@ -400,7 +400,7 @@ func (w *logWriter) finishRejoin(ctx context.Context) error {
 
 // reissueAll reissues the whole log of a former key.
 func (w *logWriter) reissueAll(ctx context.Context, was formerIdentity) error {
-	keys, _ := w.t.s.keysHere()
+	keys, _ := w.t.s.locks.openAll(w.t.s.dir)
 	at := slices.IndexFunc(keys, func(k *identity.Device) bool { return marketplace.DeviceID(k.ID()) == was.Device })
 	log, err := w.t.log(ctx, was.Device)
 	if err != nil || at < 0 || log.tip.Seq < 2 {

@@ -61,6 +61,30 @@ func (l *keyLocks) open(dir string) (*identity.Device, error) {
 	return d, err
 }
 
+// openAll returns a data folder's device keys that can be opened: the current one, then the former ones. locked is set if
+// a key needs a passphrase.
+func (l *keyLocks) openAll(dir string) (keys []*identity.Device, locked error) {
+	for _, path := range append([]string{filepath.Join(dir, keysName)}, formerKeyDirs(dir)...) {
+		d, err := l.open(path)
+		switch {
+		case err == nil:
+			keys = append(keys, d)
+		case errors.Is(err, marketplace.ErrLocked):
+			locked = err
+		}
+	}
+	return keys, locked
+}
+
+// decryptionKeys is openAll for whatever was encrypted for this computer.
+func (l *keyLocks) decryptionKeys(dir string) (keys []identity.Key, locked error) {
+	devices, locked := l.openAll(dir)
+	for _, d := range devices {
+		keys = append(keys, d.Key())
+	}
+	return keys, locked
+}
+
 // lockToOpen returns the lock that should decrypt a key file.
 func (l *keyLocks) lockToOpen(file identity.KeyFile) (identity.Lock, error) {
 	l.mu.Lock()
@@ -280,8 +304,11 @@ func (s *Store) SetPassphrase(_ context.Context, passphrase string) error {
 		return db.Explain(err)
 	}
 	s.locks.mu.Lock()
-	defer s.locks.mu.Unlock()
 	s.locks.passphrase = passphrase
+	s.locks.mu.Unlock()
+	if s.Recovery().Locked && !s.isKeyProtected() {
+		_ = s.UnlockRecovery() // the lock no longer protects it, but it can still be moved if this fails
+	}
 	return nil
 }
 

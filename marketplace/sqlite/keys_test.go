@@ -6,7 +6,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
@@ -182,12 +181,6 @@ func TestRestoreAsksForThePassphraseOfTheKeyHere(t *testing.T) {
 	if way(t, dir) != identity.WayPassphrase {
 		t.Error("the new key is not locked as the old one was")
 	}
-	// Who has forgotten it has the recovery file.
-	later := func() time.Time { return o.Now().Add(time.Minute) }
-	s, done, err = sqlite.Restore(context.Background(), backup, dir, sqlite.Restoring{Recovery: filepath.Join(dir, sqlite.RecoveryName), Options: sqlite.Options{Now: later}})
-	expect.NoError(t, err)
-	expect.Equal(t, done.MayWrite, true)
-	closing(t, s)()
 }
 
 func TestRaceTwoProcessesDoNotSwapKeys(t *testing.T) {

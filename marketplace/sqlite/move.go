@@ -35,7 +35,7 @@ func Move(from, to string) error {
 	}
 	// The database goes last, because it marks the system as present.
 	err = moveFiles(from, to, []string{
-		sharingStatusName, updateCopyName, RecoveryName, formerKeys, nextKeys, keysName, fileName + "-wal", fileName,
+		sharingStatusName, updateCopyName, RecoveryName, lockedRecoveryName, formerKeys, nextKeys, keysName, fileName + "-wal", fileName,
 	})
 	if err != nil {
 		return db.Explain(err)

@@ -112,6 +112,7 @@ func (s *Store) start(ctx context.Context, o Options) error {
 	if !m.rehearsal && o.RefuseReal != nil {
 		return o.RefuseReal
 	}
+	s.discardLeftSnapshot()
 	if err := s.openKeys(m.self); err != nil {
 		return err
 	}
@@ -145,7 +146,11 @@ func (s *Store) start(ctx context.Context, o Options) error {
 	if err != nil {
 		return err
 	}
-	return s.repairClockAlone(ctx)
+	if err := s.repairClockAlone(ctx); err != nil {
+		return err
+	}
+	s.announceRecoveryKept(ctx)
+	return nil
 }
 
 // openKeys loads this device's key. If the key is missing or belongs to another device, the store is read-only.

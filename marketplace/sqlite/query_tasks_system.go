@@ -2,8 +2,6 @@ package sqlite
 
 import (
 	"context"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 
@@ -209,10 +207,6 @@ func (a *asking) devices(ctx context.Context, query string, args ...any) ([]mark
 // readSetup reads how far a new system or member has got.
 func (a *asking) readSetup(ctx context.Context, rows *taskrows.Rows) error {
 	s := &rows.Setup
-	path := filepath.Join(a.s.dir, RecoveryName)
-	if _, err := os.Stat(path); err == nil && a.me.Device == a.self {
-		s.RecoveryFile = path
-	}
 	if a.me.Roles.Has(marketplace.RoleGuardian) {
 		guardians, err := a.guardiansAt(ctx, a.me.Org)
 		if err != nil {

@@ -23,7 +23,7 @@ func (s *Store) NoteBackup(ctx context.Context, last marketplace.Ref) error {
 	return s.publishNote(ctx, settingBackedUp, backedUp{last.Device, last.Seq})
 }
 
-// BackupPlanChanged reloads the pages that show the plan of automatic backups, which is kept outside the database.
+// BackupPlanChanged reloads the pages that show the plan of backups or the recovery file, which are outside the database.
 func (s *Store) BackupPlanChanged() {
 	s.watch.notifyLocal(marketplace.Change{Kinds: []marketplace.AggregateKind{marketplace.AggregateSystem}})
 }
@@ -35,7 +35,8 @@ func (a *asking) readUncopied(ctx context.Context, rows *taskrows.Rows) error {
 		return err
 	}
 	u, plan := &rows.Uncopied, backupplan.Read(a.s.dir, m.system)
-	u.Automatic, u.Problem = plan.Folder != "", plan.Problem
+	u.Automatic, u.Problem, u.Damaged = plan.Folder != "", plan.Problem, plan.Problem != "" && plan.IsDamaged()
+	u.Recovery = a.s.Recovery()
 	if err := a.readRestored(ctx, u, plan); err != nil {
 		return err
 	}
@@ -43,7 +44,12 @@ func (a *asking) readUncopied(ctx context.Context, rows *taskrows.Rows) error {
 	if err != nil || standing.Latest <= standing.Shared { // both are zero in the demo
 		return err
 	}
-	if u.Since, err = a.oldestUncopied(ctx, standing.Shared); err != nil || u.Since.IsZero() {
+	backup, err := readNote[backedUp](ctx, a, settingBackedUp)
+	if err != nil {
+		return err
+	}
+	u.Never = backup.At == 0
+	if u.Since, err = a.oldestUncopied(ctx, standing.Shared, backup.What); err != nil || u.Since.IsZero() {
 		return err
 	}
 	if standing.Since.IsZero() {
@@ -58,11 +64,7 @@ func (a *asking) readUncopied(ctx context.Context, rows *taskrows.Rows) error {
 }
 
 // oldestUncopied goes back through this computer's keys, as far as the latest that has a copy.
-func (a *asking) oldestUncopied(ctx context.Context, shared uint64) (oldest marketplace.Instant, err error) {
-	backup, err := readNote[backedUp](ctx, a, settingBackedUp)
-	if err != nil {
-		return 0, err
-	}
+func (a *asking) oldestUncopied(ctx context.Context, shared uint64, backup backedUp) (oldest marketplace.Instant, _ error) {
 	d := a.sys.Devices[a.self]
 	for copied, steps := shared, 0; d != nil && steps < len(a.sys.Devices); d, steps = a.sys.Devices[d.Of], steps+1 {
 		log, err := deviceNumber(ctx, a, d.ID)
@@ -74,8 +76,8 @@ func (a *asking) oldestUncopied(ctx context.Context, shared uint64) (oldest mark
 				return 0, err
 			}
 		}
-		if d.ID == backup.What.Device {
-			copied = max(copied, backup.What.Seq)
+		if d.ID == backup.Device {
+			copied = max(copied, backup.Seq)
 		}
 		first, err := a.firstWorkAfter(ctx, log, copied)
 		if oldest = cmp.Or(first, oldest); err != nil || copied > 0 {

@@ -57,10 +57,13 @@ func firstKeyOf(sys *marketplace.System, id marketplace.DeviceID) marketplace.De
 }
 
 // leftToDo continues the message after a restore. It is empty on the computer that made the backup.
-func (s *Store) leftToDo(ctx context.Context) (said string) {
+func (s *Store) leftToDo(ctx context.Context, usedRecovery bool) (said string) {
 	var rows taskrows.Rows
-	// The restore has worked, and Home would report this error.
-	_ = s.ask(ctx, func(a *asking) error { return a.readUncopied(ctx, &rows) })
+	var registrar bool
+	_ = s.ask(ctx, func(a *asking) error { // the restore has worked, and Home would report this error
+		registrar = a.me.Roles.Has(marketplace.RoleRegistrar)
+		return a.readUncopied(ctx, &rows)
+	})
 	if rows.Uncopied.NotResumed {
 		said += " Automatic backups are off on this computer, so choose a backup folder."
 	}
@@ -69,6 +72,10 @@ func (s *Store) leftToDo(ctx context.Context) (said string) {
 	}
 	if said != "" {
 		said += " Home (or settlectl today) shows you how."
+	}
+	if usedRecovery && !registrar {
+		said += " Give the recovery file back to your Settle registrar (who manages access). " +
+			"If no registrar is left, use it to become one (settlectl recover)."
 	}
 	return said
 }

@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/sync/oplog"
 )
 
 // backedUp is a lived-in store, closed, with a backup and its recovery file kept apart.
@@ -57,7 +58,7 @@ func TestRestore(t *testing.T) {
 	if err := was.Close(); err != nil {
 		t.Fatal(err)
 	}
-	for _, name := range []string{"with the old key", "with the recovery file", "with neither"} {
+	for _, name := range []string{"with the old key", "with the recovery file"} {
 		t.Run(name, func(t *testing.T) {
 			to, with := t.TempDir(), ""
 			switch name {
@@ -67,10 +68,6 @@ func TestRestore(t *testing.T) {
 				with = recovery
 			}
 			s, done := restore(t, backup, to, with, c)
-			if name == "with neither" {
-				wantReadOnly(t, s, done)
-				return
-			}
 			me, err := s.Me(context.Background())
 			expect.NoError(t, err)
 			expect.Equal(t, done.MayWrite, true)
@@ -132,7 +129,7 @@ func wantReadOnly(t *testing.T, s *sqlite.Store, done sqlite.Restored) {
 }
 
 func TestRestoreRefuses(t *testing.T) {
-	dir, backup, _, c := backedUp(t)
+	dir, backup, recovery, c := backedUp(t)
 	whole, err := os.ReadFile(backup)
 	if err != nil {
 		t.Fatal(err)
@@ -156,8 +153,8 @@ func TestRestoreRefuses(t *testing.T) {
 	}{
 		"no such file":                {filepath.Join(dir, "nothing"), "", marketplace.NotFound},
 		"an empty file":               {write(nil), "", marketplace.Damaged},
-		"a file cut short":            {write(whole[:len(whole)/2]), "", marketplace.Damaged},
-		"a file overwritten":          {write(torn), "", marketplace.Damaged},
+		"a file cut short":            {write(whole[:len(whole)/2]), recovery, marketplace.Damaged},
+		"a file overwritten":          {write(torn), recovery, marketplace.Damaged},
 		"something else":              {write([]byte(strings.Repeat("not a database ", 999))), "", marketplace.Damaged},
 		"another's recovery file":     {backup, filepath.Join(other, sqlite.RecoveryName), marketplace.Invalid},
 		"no such recovery file":       {backup, filepath.Join(dir, "nothing"), marketplace.NotFound},
@@ -234,8 +231,10 @@ func TestRaceBackupWhileOthersWrite(t *testing.T) {
 	if seen != 0 {
 		t.Errorf("progress ends %d pages short", -seen)
 	}
-	b, _ := restore(t, backup, t.TempDir(), "", c)
-	if n := length(t, b); n < 40 || (n-length0(t))%2 != 0 {
+	b, _ := restore(t, backup, t.TempDir(), filepath.Join(s.Dir(), sqlite.RecoveryName), c)
+	held, err := b.Vector(t.Context())
+	expect.NoError(t, err)
+	if n := held[oplog.DeviceID(s.Device())]; n < 40 || (n-length0(t))%2 != 0 {
 		t.Errorf("the backup holds %d entries: half an act", n)
 	}
 	wantSentence(t, s.Backup(context.Background(), backup, nil))
@@ -266,11 +265,11 @@ func TestRaceBackupIsCancelled(t *testing.T) {
 // TestRestoreOfAnOlderSettle: a backup whose lists a newer Settle makes again comes back with a room that has guests,
 // which the new device keeps from now on.
 func TestRestoreOfAnOlderSettle(t *testing.T) {
-	dir, backup, _, c := backedUp(t)
+	dir, _, _, c := backedUp(t)
 	apart := t.TempDir()
-	if err := os.Rename(backup, filepath.Join(apart, "settle.db")); err != nil {
-		t.Fatal(err)
-	}
+	change(t, dir, sqlite.Options{Now: c.Now}, func(s *sqlite.Store) error {
+		return s.BackUpUnencrypted(t.Context(), filepath.Join(apart, "settle.db"))
+	})
 	tamper(t, apart, "DELETE FROM home; DELETE FROM room; DELETE FROM arrival; DELETE FROM offer; UPDATE meta SET rules = 0")
 	s, done := restore(t, filepath.Join(apart, "settle.db"), dir, "", c)
 	expect.Equal(t, done.MayWrite, true)

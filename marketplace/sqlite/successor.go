@@ -121,34 +121,30 @@ func (p *proof) system(sys *marketplace.System) marketplace.ID {
 
 // findProof looks for a key that can name a new device.
 func (s *Store) findProof(sys *marketplace.System, m meta, r Restoring) (*proof, string, error) {
-	keys, locked := s.keysHere()
+	if r.root != nil && r.root.System != m.system {
+		return nil, "", marketplace.Errorf(marketplace.Invalid, "This recovery file and the backup are for different "+
+			"systems. Use the file that was created when this system was set up.")
+	}
+	keys, locked := s.locks.openAll(s.dir)
 	for _, old := range keys {
 		if _, ok := sys.ActorOf(marketplace.DeviceID(old.ID())); ok {
 			return &proof{old: old}, "", nil
 		}
 	}
-	if r.Recovery == "" && locked != nil {
+	if r.root == nil && locked != nil {
 		return nil, "", locked // the passphrase would open a key
 	}
-	if r.Recovery == "" {
+	if r.root == nil {
 		return nil, "The backup has been restored as read-only. To make changes, ask your Settle registrar (who manages " +
 			"access) to invite you, then open the invitation on this computer. " +
 			"Or restore again with the recovery file (settlectl restore --recovery).", nil
 	}
-	rec, err := identity.ReadRecovery(r.Recovery, r.Passphrase)
-	if err != nil {
-		return nil, "", recoveryUnread(err)
-	}
 	d := sys.Devices[m.self]
-	switch {
-	case rec.System != m.system:
-		return nil, "", marketplace.Errorf(marketplace.Invalid, "This recovery file and the backup are for different "+
-			"systems. Use the file that was created when this system was set up.")
-	case d == nil:
+	if d == nil {
 		return nil, "The backup has been restored as read-only, because Settle cannot tell whose computer it came from. " +
 			"To make changes, ask your Settle registrar (who manages access) to invite you.", nil
 	}
-	return &proof{root: rec, person: d.Person}, "", nil
+	return &proof{root: *r.root, person: d.Person}, "", nil
 }
 
 func recoveryUnread(err error) error {
@@ -164,21 +160,6 @@ func recoveryUnread(err error) error {
 	}
 	e.Err = err
 	return e
-}
-
-// keysHere returns the folder's device keys that can be opened: the current one, then the former ones. locked is set if
-// a key needs a passphrase.
-func (s *Store) keysHere() (keys []*identity.Device, locked error) {
-	for _, path := range append([]string{filepath.Join(s.dir, keysName)}, formerKeyDirs(s.dir)...) {
-		d, err := s.locks.open(path)
-		switch {
-		case err == nil:
-			keys = append(keys, d)
-		case errors.Is(err, marketplace.ErrLocked):
-			locked = err
-		}
-	}
-	return keys, locked
 }
 
 func (s *Store) forgetSelf(ctx context.Context) error {
@@ -343,7 +324,7 @@ func (t *tx) namer(ctx context.Context, present *identity.Device) (*identity.Dev
 	if _, ok := t.sys.ActorOf(d.Of); !ok || cached > begun {
 		return present, nil
 	}
-	keys, _ := t.s.keysHere()
+	keys, _ := t.s.locks.openAll(t.s.dir)
 	for _, key := range keys {
 		if marketplace.DeviceID(key.ID()) == d.Of {
 			return key, nil

@@ -102,6 +102,9 @@ func copyBeforeUpdate(c *db.Conn, dir string) error {
 	}
 	err := db.Copy(context.Background(), part, c, nil)
 	if err == nil {
+		err = syncFile(part)
+	}
+	if err == nil {
 		err = rename.Retry(part, path)
 	}
 	return errors.Join(err, removeDatabase(part))

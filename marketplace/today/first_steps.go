@@ -58,9 +58,8 @@ func (r *reader) firstSteps() (all []marketplace.Task) {
 		"Import your list of past and current stays, so that calendars and reports include them.")
 	hasRecords, hidBackup := done.Rooms || done.Arrivals, slices.Contains(done.Hidden, HideSetting(StepBackup))
 	backUp := coordinates && alone && hasRecords && !r.needsBackup() && !hidBackup
-	backupMovesFile := backUp || r.rows.Uncopied.Automatic // turning backups on includes moving the recovery file
-	onlyPractising := r.sys.Rehearsal && done.Bookings
-	offer(done.RecoveryFile != "" && !backupMovesFile && !onlyPractising, StepRecovery,
+	// A real system has a task instead. Turning backups on includes moving the file.
+	offer(r.rows.Uncopied.Recovery.Path != "" && !r.mustMoveRecovery() && !backUp && !done.Bookings, StepRecovery,
 		"Keep the recovery file somewhere safe", "You will need the file if this computer is lost. "+
 			"Move it somewhere else, such as a USB stick.")
 	offer(coordinates && len(r.sys.Caps) <= capsAtSetup && !done.Bookings, StepCap,

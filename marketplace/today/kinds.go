@@ -48,6 +48,7 @@ const (
 	TopicAccess    Topic = "access"
 	TopicApprovals Topic = "approvals"
 	TopicAreas     Topic = "areas"
+	TopicBackups   Topic = "backups"
 	TopicArrival   Topic = "arrival"
 	TopicBed       Topic = "bed"
 	TopicBooking   Topic = "booking"
@@ -237,11 +238,11 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"booking is delayed by a computer problem", "bookings are delayed by a computer problem"),
 	taskChangesAhead: kind(warning, TopicPeople, "View people",
 		"computer has changes with a future date", "computers have changes with a future date"),
-	taskBackUp: kind(upkeep, TopicComputer, "Go to backups",
+	taskBackUp: kind(upkeep, TopicBackups, "Go to backups",
 		"computer has work that is not backed up", "computers have work that is not backed up"),
-	taskCheckBackups: kind(upkeep, TopicComputer, "Go to backups",
+	taskCheckBackups: kind(upkeep, TopicBackups, "Go to backups",
 		"computer needs its backups checked", "computers need their backups checked"),
-	taskMoveRecovery: kind(upkeep, TopicComputer, "Go to recovery file",
+	taskMoveRecovery: kind(warning, TopicBackups, "Go to recovery file",
 		"recovery file needs to be moved", "recovery files need to be moved"),
 	taskRemoveOld: kind(warning, TopicPeople, "View people",
 		"old computer still has access", "old computers still have access"),
@@ -470,7 +471,7 @@ var kinds = map[marketplace.TaskKind]Kind{
 	marketplace.TaskSeeGaps:   {urgency: unlisted, Topic: TopicArrival, Button: "View arrivals"},
 	marketplace.TaskLateSteps: {urgency: unlisted, Topic: TopicArrival, Button: "View arrivals"},
 	taskLanding:               {urgency: unlisted, Topic: TopicArrival, Button: "View arrival"},
-	StepRecovery:              {urgency: unlisted, Topic: TopicComputer, Button: "Print or move recovery file"},
+	StepRecovery:              {urgency: unlisted, Topic: TopicBackups, Button: "Print or move recovery file"},
 	StepCap:                   {urgency: unlisted, Topic: TopicCap, Button: "View rent cap"},
 	StepInvite:                {urgency: unlisted, Topic: TopicPeople, Button: "Invite a colleague"},
 	StepRooms:                 {urgency: unlisted, Topic: TopicMyRooms, Button: "Import rooms"},
@@ -481,7 +482,7 @@ var kinds = map[marketplace.TaskKind]Kind{
 	StepOffer:                 {urgency: unlisted, Topic: TopicHelp, Button: "Offer help"},
 	StepScheme:                {urgency: unlisted, Topic: TopicCap, Button: "Enter scheme details"},
 	StepStays:                 {urgency: unlisted, Topic: TopicMyRooms, Button: "Import stays"},
-	StepBackup:                {urgency: unlisted, Topic: TopicComputer, Button: "Go to backups"},
+	StepBackup:                {urgency: unlisted, Topic: TopicBackups, Button: "Go to backups"},
 	StepFolder:                {urgency: unlisted, Topic: TopicComputer, Button: "Use a shared folder"},
 	StepAlwaysOn:              {urgency: unlisted, Topic: TopicComputer, Button: "View the steps"},
 	StepGuardian:              {urgency: unlisted, Topic: TopicPeople, Button: "Enter details"},

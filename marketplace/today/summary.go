@@ -29,8 +29,7 @@ type Summary struct {
 
 	NotYet, Old int // how many tasks are quiet for each of those reasons
 
-	FirstSteps   []marketplace.Task // for a new system or member
-	RecoveryFile string             // the path for [StepRecovery]
+	FirstSteps []marketplace.Task // for a new system or member
 }
 
 // Line represents one task, or all tasks of one kind.
@@ -107,7 +106,7 @@ func (r *reader) rankTasks(tasks []task) {
 			u = tonight
 		case slices.Contains(complaintKinds, t.kind), t.mayHaveLeft:
 			u = complaint
-		case t.kind == taskCheckBackups && r.needsBackup(): // a week's work has no copy
+		case r.isBackupUrgent(t.kind):
 			u = warning
 		case t.kind == taskMoveGuest && t.due.Date() >= r.today+escalationDays:
 			u = laterMove
@@ -248,7 +247,7 @@ func (r *reader) summarise() Summary {
 	urgent := r.urgentTasks()
 	first := r.chooseFirst(urgent)
 	s := Summary{
-		First: r.wordTasks(first), Urgent: len(urgent), FirstSteps: r.firstSteps(), RecoveryFile: r.rows.Setup.RecoveryFile,
+		First: r.wordTasks(first), Urgent: len(urgent), FirstSteps: r.firstSteps(),
 		Lines: r.listLines(first, urgent), Arriving: len(r.rows.Landings), OlderNews: r.olderNews,
 	}
 	s.Coming, s.ComingLater = r.listComing()

@@ -164,8 +164,8 @@ func TestFirstStepsFollowRolesAndProgress(t *testing.T) {
 	}{
 		"founder": {
 			marketplace.RoleCoordinator | marketplace.RoleHost,
-			taskrows.Setup{RecoveryFile: "key.txt", NoPayer: true},
-			"[enter_scheme_details import_rooms import_arrivals import_stays store_recovery_file view_rent_cap invite_colleagues]",
+			taskrows.Setup{NoPayer: true},
+			"[enter_scheme_details import_rooms import_arrivals import_stays view_rent_cap invite_colleagues]",
 		},
 		"working alone":  {marketplace.RoleCoordinator, taskrows.Setup{Rooms: true, Arrivals: true, Bookings: true}, "[make_backup invite_colleagues]"},
 		"registrar":      {marketplace.RoleRegistrar, taskrows.Setup{}, "[use_shared_folder set_up_always_on invite_colleagues]"},

@@ -16,7 +16,30 @@ const (
 
 func (r *reader) needsBackup() bool {
 	u := r.rows.Uncopied
-	return !u.Since.IsZero() && backupplan.Overdue(max(u.Since, u.Connected), r.now)
+	return r.hasNoCopy() || !u.Since.IsZero() && backupplan.Overdue(max(u.Since, u.Connected), r.now)
+}
+
+// hasNoCopy reports whether losing this computer would lose a real scheme altogether.
+func (r *reader) hasNoCopy() bool {
+	u := r.rows.Uncopied
+	return !r.sys.Rehearsal && u.Alone && u.Never
+}
+
+// mustMoveRecovery is false for someone who is only practising, and has no backups to open.
+func (r *reader) mustMoveRecovery() bool {
+	u := r.rows.Uncopied
+	return u.Recovery.Path != "" && (u.Automatic || !r.sys.Rehearsal)
+}
+
+// isBackupUrgent reports whether a task about backups is for today, because work could be lost.
+func (r *reader) isBackupUrgent(kind marketplace.TaskKind) bool {
+	switch kind {
+	case taskCheckBackups:
+		return r.needsBackup() || r.rows.Uncopied.Damaged
+	case taskBackUp:
+		return r.hasNoCopy()
+	}
+	return false
 }
 
 // findBackupTasks finds what would stop the user from replacing a lost computer, or is left to do afterwards.
@@ -31,11 +54,10 @@ func (r *reader) findBackupTasks() {
 			detail: "Restoring a backup does not turn on automatic backups. Choose a backup folder to protect your new work.",
 		})
 	}
-	if u.Automatic && r.rows.Setup.RecoveryFile != "" {
+	if r.mustMoveRecovery() {
 		r.addWorded(task{kind: taskMoveRecovery}, text{
-			title: "Move the recovery file off this computer",
-			detail: "If this computer is lost, you will need the recovery file to restore your backups. " +
-				"Move it to a USB stick, or print it and then delete it.",
+			title:  "Move the recovery file off this computer",
+			detail: sentences(u.Recovery.Risk(), "Move it to a USB stick, or print it."),
 		})
 	}
 	for _, key := range u.OldKeys {
@@ -57,7 +79,7 @@ func (r *reader) findUncopiedWork() {
 	u := r.rows.Uncopied
 	risk := "Your changes since " + max(u.Since, u.Connected).Date().Long() + " may be only on this computer. " +
 		"You could lose them if it breaks or is stolen."
-	advice := cmp.Or(u.Problem, "Choose a backup folder, and Settle will make backups automatically.")
+	advice := cmp.Or(u.Problem, "Choose a backup folder away from this computer, and Settle will make backups automatically.")
 	if !u.Alone {
 		advice += " Sharing with a colleague’s computer also keeps your work safe."
 	}

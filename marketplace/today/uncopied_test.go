@@ -3,6 +3,7 @@ package today_test
 import (
 	"testing"
 
+	"settle.example/settle/internal/feature/backupplan"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/taskrows"
@@ -25,5 +26,19 @@ func TestPeopleComeBeforeBackupsUnlessWorkCouldBeLost(t *testing.T) {
 		l.rows.Uncopied = taskrows.Uncopied{Since: since, Problem: "The folder is missing."}
 		l.rows.Bookings = []taskrows.Booking{{HostOrg: "RXX", State: marketplace.StateRequested, Deadline: at(6, 22)}}
 		expect.Equal(t, l.agenda(today.Query{Limit: 5}).Tasks[0].Kind, first)
+	}
+}
+
+func TestWhatCouldLoseASchemeIsForToday(t *testing.T) {
+	for kind, u := range map[marketplace.TaskKind]taskrows.Uncopied{
+		"back_up_work":       {Since: morning, Alone: true, Never: true},
+		"move_recovery_file": {Recovery: backupplan.Recovery{Path: "key.txt"}, Automatic: true},
+		"check_backups":      {Problem: "Some records are damaged.", Damaged: true},
+	} {
+		l := newLead()
+		l.rows.Uncopied = u
+		summary := l.agenda(today.Query{Summary: true})
+		expect.Len(t, summary.First, 1, kind)
+		expect.Equal(t, summary.First[0].Kind, kind)
 	}
 }

@@ -14,8 +14,7 @@ import (
 	"time"
 	"unicode"
 
-	"filippo.io/age/armor"
-
+	"settle.example/settle/internal/plaintext"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -74,18 +73,26 @@ func writeNew(path string, text []byte) error {
 	return err
 }
 
-// ReadRecovery reads a recovery file; see ParseRecovery.
+// ReadRecovery reads a recovery file, which may have been typed into any editor; see ParseRecovery.
 func ReadRecovery(path, passphrase string) (Recovery, error) {
+	file, err := readRecoveryFile(path)
+	if err != nil {
+		return Recovery{}, err
+	}
+	return ParseRecovery([]byte(plaintext.Decode(file)), passphrase)
+}
+
+func readRecoveryFile(path string) ([]byte, error) {
 	f, err := os.Open(path)
 	if err != nil {
-		return Recovery{}, fmt.Errorf("cannot open the recovery file: %w", err)
+		return nil, fmt.Errorf("cannot open the recovery file: %w", err)
 	}
 	defer func() { _ = f.Close() }()
-	text, err := io.ReadAll(io.LimitReader(f, recoveryMax+1))
+	file, err := io.ReadAll(io.LimitReader(f, recoveryMax+1))
 	if err != nil {
-		return Recovery{}, fmt.Errorf("cannot read the recovery file: %w", err)
+		return nil, fmt.Errorf("cannot read the recovery file: %w", err)
 	}
-	return ParseRecovery(text, passphrase)
+	return file, nil
 }
 
 // FormatRecovery returns the text of a recovery file: what it is, for people, and
@@ -115,11 +122,7 @@ func FormatRecovery(r Recovery, passphrase string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	w := armor.NewWriter(&out)
-	if _, err := w.Write(sealed); err != nil {
-		return nil, err
-	}
-	if err := w.Close(); err != nil {
+	if err := writeArmoured(&out, sealed); err != nil {
 		return nil, err
 	}
 	return out.Bytes(), nil

@@ -5,10 +5,7 @@ import (
 	"crypto/subtle"
 	"encoding/base32"
 	"fmt"
-	"io"
 	"strings"
-
-	"filippo.io/age/armor"
 )
 
 // ParseRecovery reads the text of a recovery file, or its last part as typed in
@@ -19,11 +16,14 @@ func ParseRecovery(text []byte, passphrase string) (Recovery, error) {
 	if len(text) > recoveryMax {
 		return Recovery{}, fmt.Errorf("%w. This file is too large to be a recovery file", ErrDamaged)
 	}
-	if i := bytes.Index(text, []byte(armor.Header)); i >= 0 {
-		sealed, err := io.ReadAll(armor.NewReader(bytes.NewReader(text[i:])))
-		if err != nil {
-			return Recovery{}, fmt.Errorf("%w. The encrypted part of the recovery file is incomplete", ErrDamaged)
-		}
+	if bytes.HasPrefix(text, []byte(lockedTitle)) {
+		return Recovery{}, errLockedCopy
+	}
+	sealed, protected, err := readArmoured(text)
+	if err != nil {
+		return Recovery{}, err
+	}
+	if protected {
 		if text, err = unprotect(sealed, passphrase); err != nil {
 			return Recovery{}, err
 		}

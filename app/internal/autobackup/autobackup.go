@@ -28,6 +28,9 @@ const (
 	snapshotName = "backup-in-progress.db"
 )
 
+const damageFound = "Some records on this computer are damaged, so Settle is keeping your earlier backups. " +
+	"Restore the latest backup that does not have “damaged” in its name, or join again with a new invitation."
+
 var errBusy = marketplace.Errorf(marketplace.Unavailable, "Settle is making a backup. Try again in a minute.")
 
 // Plan returns this computer's plan, without touching the chosen folder.
@@ -47,16 +50,16 @@ func Use(ctx context.Context, s *sqlite.Store, folder string, now time.Time) err
 	}
 	if location.IsShared(ctx, s, folder) {
 		return marketplace.Errorf(marketplace.Refused, "You cannot keep backups in your scheme’s shared folder, "+
-			"because parts of a backup are not encrypted. Choose a folder that only you can open.")
+			"because other members could delete them. Choose a folder that only you can open.")
 	}
 	return update(ctx, s, func(p *backupplan.Plan) error {
 		err := watch(ctx, filepath.Dir(folder), func(func() error) error { return prepare(folder, s.Dir()) })
 		if err != nil {
 			return err
 		}
-		wasSynced := p.Synced
+		wasSynced, wasLocal := p.Synced, p.Local
 		if err := backUp(ctx, s, p, folder, now, backupplan.Chosen); err != nil {
-			p.Synced = wasSynced // the earlier folder is still in use
+			p.Synced, p.Local = wasSynced, wasLocal // the earlier folder is still in use
 			return err
 		}
 		if p.Folder != folder {
@@ -107,12 +110,15 @@ func MakeIfDue(ctx context.Context, s *sqlite.Store, on backupplan.Occasion, now
 		return ""
 	}
 	held, err := s.Vector(ctx)
-	if err != nil || !plan.MayBeDue(on, now, held.Entries()) {
+	isDue := func(p backupplan.Plan) bool {
+		return p.MayBeDue(on, now, held.Entries()) || p.IsUpgradeDue(isRecoveryKept(ctx, s, p))
+	}
+	if err != nil || !isDue(plan) {
 		return ""
 	}
 	// If another program has the plan, or it cannot be saved, the next call tries again.
 	_ = update(ctx, s, func(p *backupplan.Plan) error {
-		if !p.MayBeDue(on, now, held.Entries()) {
+		if !isDue(*p) {
 			return nil
 		}
 		switch err := backUp(ctx, s, p, p.Folder, now, on); {
@@ -127,6 +133,15 @@ func MakeIfDue(ctx context.Context, s *sqlite.Store, on backupplan.Occasion, now
 		return nil
 	})
 	return problem
+}
+
+// isRecoveryKept only asks if the answer matters. If Settle cannot tell, it keeps the old backup.
+func isRecoveryKept(ctx context.Context, s *sqlite.Store, p backupplan.Plan) bool {
+	if len(p.Unencrypted()) == 0 {
+		return false
+	}
+	kept, err := s.IsRecoveryKept(ctx)
+	return kept && err == nil
 }
 
 // update changes the plan while no other program can.
@@ -144,7 +159,7 @@ func update(ctx context.Context, s *sqlite.Store, change func(*backupplan.Plan) 
 	}
 	was := p
 	err = cmp.Or(change(&p), save(ctx, s, &p))
-	if p.Folder != was.Folder || p.Problem != was.Problem || !p.Made.Equal(was.Made) {
+	if p.Folder != was.Folder || p.Problem != was.Problem || !p.Made.Equal(was.Made) || len(p.Files) != len(was.Files) {
 		s.BackupPlanChanged()
 	}
 	return err
@@ -177,15 +192,21 @@ func backUp(ctx context.Context, s *sqlite.Store, p *backupplan.Plan, folder str
 	if len(p.Files) < known { // the latest may be among those that have gone
 		p.Digest = ""
 	}
-	if on == backupplan.Chosen || p.Outdated(now, digest) && p.HasRoom(on, now) {
+	var superseded []string // only by a backup that has just been checked
+	kept := isRecoveryKept(ctx, s, *p)
+	if on == backupplan.Chosen || p.IsUpgradeDue(kept) || p.Outdated(now, digest) && p.HasRoom(on, now) {
 		if err := addFile(ctx, s, p, folder, now); err != nil {
 			return err
 		}
 		p.Copies = p.CopiesOn(now) + 1
 		p.Made, p.Digest = now, digest
+		superseded = p.Superseded(kept)
 	}
 	p.Problem = checkRecovery(ctx, folder)
-	if tidy(ctx, p, folder, p.Surplus(folder)) != nil && ctx.Err() == nil {
+	if p.IsDamaged() {
+		p.Problem, superseded = damageFound, nil
+	}
+	if tidy(ctx, p, folder, append(p.Surplus(folder), superseded...)) != nil && ctx.Err() == nil {
 		p.Problem = "Settle made a backup, but could not delete its older ones. " +
 			"Check that you are allowed to delete files in " + folder + "."
 	}
@@ -198,19 +219,24 @@ func addFile(ctx context.Context, s *sqlite.Store, p *backupplan.Plan, folder st
 		return err
 	}
 	snapshot := filepath.Join(s.Dir(), snapshotName)
-	if err := s.Backup(ctx, snapshot, nil); err != nil {
+	err = s.Backup(ctx, snapshot, nil)
+	damaged := errors.Is(err, sqlite.ErrBackedUpDamage)
+	if err != nil && !damaged {
 		return err
 	}
 	if info, err := os.Stat(snapshot); err == nil {
 		p.Size = info.Size()
 	}
-	file := filepath.Join(folder, backupplan.NewName(s.Device(), now))
+	file := filepath.Join(folder, backupplan.NewName(s.Device(), now, damaged))
 	p.Files = append(p.Files, file)
 	if err := save(ctx, s, p); err != nil { // first, so that a crash leaves no file that is never deleted
 		return err
 	}
-	if err := watch(ctx, folder, func(alive func() error) error { return copyFile(snapshot, file, alive) }); err != nil {
+	if err := watch(ctx, folder, func(alive func() error) error { return copyFile(s, snapshot, file, alive) }); err != nil {
 		return err
+	}
+	if damaged || p.Local {
+		return nil
 	}
 	return s.NoteBackup(ctx, last)
 }

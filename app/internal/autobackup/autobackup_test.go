@@ -2,7 +2,9 @@ package autobackup
 
 import (
 	"context"
+	"database/sql"
 	"errors"
+	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -29,11 +31,18 @@ type laptop struct {
 	drive string
 }
 
-func newLaptop(t *testing.T) *laptop {
+func newLaptop(t *testing.T) *laptop { return newLaptopWith(t, nil) }
+
+func newLaptopWith(t *testing.T, store sqlite.Vault) *laptop {
 	w := &storetest.World{T: t, Now: markettest.Start, Tick: time.Second}
-	f := markettest.Founding(m.DateOf(w.Now))
-	founding := sqlite.Founding{System: f.System, Person: f.Person, Org: f.Org, Roles: f.Roles, Rehearsal: true, Orgs: f.Orgs, Cap: f.Cap}
-	return &laptop{w, w.Add(sqlite.Found(t.Context(), t.TempDir(), founding, w.Options())), t.TempDir()}
+	f, o := markettest.Founding(m.DateOf(w.Now)), w.Options()
+	o.Vault = store
+	founding := sqlite.Founding{System: f.System, Person: f.Person, Org: f.Org, Roles: f.Roles | m.RoleLead, Rehearsal: true, Orgs: f.Orgs, Cap: f.Cap}
+	return &laptop{w, w.Add(sqlite.Found(t.Context(), t.TempDir(), founding, o)), t.TempDir()}
+}
+
+func (l *laptop) colleague(roles m.Roles) *laptop {
+	return &laptop{l.World, l.World.Invite(l.Computer, m.InvitePerson{Name: "Ben Holt", Org: l.Org, Roles: roles}), l.T.TempDir()}
 }
 
 func (l *laptop) use() { expect.NoError(l.T, Use(l.T.Context(), l.Store, l.drive, l.Now)) }
@@ -182,10 +191,20 @@ func TestAFailedCopyLeavesNothing(t *testing.T) {
 	l.use()
 	before := l.files()
 	for cause, want := range map[error]string{syscall.ENOSPC: "full", syscall.EROFS: "read-only", fs.ErrPermission: "permission"} {
-		err := copyFile(before[0], before[0]+"2", func() error { return cause })
+		err := copyFile(l.Store, before[0], before[0]+"2", func() error { return cause })
 		expect.Contains(t, m.Sentence(explain("E:", err)), want)
 		expect.Equal(t, l.files(), before)
 	}
+}
+
+func TestACopyThatDoesNotReadBackIsNotKept(t *testing.T) {
+	l := newLaptop(t)
+	l.use()
+	before, cut := l.files(), filepath.Join(t.TempDir(), "cut")
+	whole, err := os.ReadFile(before[0])
+	expect.NoError(t, errors.Join(err, os.WriteFile(cut, whole[:len(whole)-1], 0o600)))
+	expect.Contains(t, m.Sentence(copyFile(l.Store, cut, before[0]+"2", func() error { return nil })), "could not read the backup")
+	expect.Equal(t, l.files(), before)
 }
 
 func TestABlockedFolderIsNotCalledMissing(t *testing.T) {
@@ -243,5 +262,90 @@ func TestBackupsBesideTheRecoveryFileAreMadeWithAWarning(t *testing.T) {
 		expect.Len(t, l.plan().Files, 2, place)
 		expect.NoError(t, os.Remove(file))
 		expect.Equal(t, l.after(backupplan.Every), "", place)
+	}
+}
+
+// sql runs a statement on the data file, behind the store's back.
+func (l *laptop) sql(statement string, args ...any) {
+	db, err := sql.Open("sqlite3", filepath.Join(l.Dir(), "settle.db"))
+	expect.NoError(l.T, err)
+	_, err = db.ExecContext(l.T.Context(), statement, args...)
+	expect.NoError(l.T, errors.Join(err, db.Close()))
+}
+
+// backUpUnencrypted leaves 3 days' backups, and their plan, as 0.12.0 did.
+func (l *laptop) backUpUnencrypted() (files []string) {
+	folder := filepath.Join(l.drive, backupplan.Subfolder)
+	expect.NoError(l.T, os.Mkdir(folder, 0o700))
+	for i := range 3 {
+		files = append(files, filepath.Join(folder, fmt.Sprintf("settle-backup-2026-01-0%d-0900-00000000-AAAAAA.db", i+1)))
+		l.sql("VACUUM INTO ?", files[i])
+	}
+	digest, err := l.Digest(l.T.Context())
+	expect.NoError(l.T, err)
+	expect.NoError(l.T, update(l.T.Context(), l.Store, func(p *backupplan.Plan) error {
+		p.Folder, p.Files, p.Digest, p.Made, p.Checked = folder, files, digest, l.Now, l.Now
+		return nil
+	}))
+	return files
+}
+
+func TestTheLastUnencryptedBackupStaysUntilTheRecoveryFileIsKept(t *testing.T) {
+	founder := newLaptop(t)
+	both := []*laptop{founder, founder.colleague(m.RoleLead)}
+	for _, l := range both {
+		old := l.backUpUnencrypted()
+		for range backupplan.Keep + 2 {
+			expect.Equal(t, l.after(0), "")
+			expect.Equal(t, l.plan().Unencrypted(), old[2:])
+			expect.Equal(t, l.files()[0], old[2])
+			expect.AtLeast(t, len(l.files()), 2, "an encrypted one is made at once")
+			l.Now = l.Now.Add(7 * day)
+		}
+		expect.Contains(t, l.plan().Sentence(), "is not encrypted")
+	}
+	founder.keepRecovery(false)
+	founder.Share()
+	for _, l := range both {
+		expect.Equal(t, l.after(0), "")
+		expect.Len(t, l.plan().Unencrypted(), 0)
+		expect.Len(t, l.files(), backupplan.Keep)
+	}
+}
+
+func TestARecoveryFileThatWasMovedByHandCountsAsKept(t *testing.T) {
+	l := newLaptop(t)
+	l.backUpUnencrypted()
+	expect.NoError(t, errors.Join(os.Remove(l.Recovery().Path), l.Close()))
+	l.Online = nil
+	l.Computer = l.Add(sqlite.Open(t.Context(), l.Dir(), l.Options()))
+	l.after(0)
+	expect.Len(t, l.plan().Unencrypted(), 0)
+	expect.Len(t, l.files(), 1)
+}
+
+func TestUnencryptedBackupsStayIfTheNewOneFails(t *testing.T) {
+	l := newLaptop(t)
+	old := l.backUpUnencrypted()
+	l.keepRecovery(false)
+	expect.NoError(t, os.MkdirAll(filepath.Join(l.Dir(), snapshotName, "in the way"), 0o700))
+	expect.Contains(t, l.after(0), snapshotName)
+	expect.Equal(t, l.files(), old)
+}
+
+func TestDamagedRecordsNeverReplaceASoundBackup(t *testing.T) {
+	l := newLaptop(t)
+	l.backUpUnencrypted()
+	for range backupplan.Keep {
+		l.after(7 * day)
+	}
+	sound := l.files()
+	l.keepRecovery(false)
+	l.sql("UPDATE entry SET hash = zeroblob(32) WHERE id = (SELECT min(id) + 5 FROM entry)")
+	for range backupplan.Keep + 1 {
+		l.work()
+		expect.Contains(t, l.after(day), "damaged")
+		expect.Equal(t, l.files()[:len(sound)], sound)
+		expect.Len(t, l.files(), len(sound)+1, "the latest work is still backed up")
 	}
 }

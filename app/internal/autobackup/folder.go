@@ -18,6 +18,7 @@ import (
 	"settle.example/settle/internal/rename"
 	"settle.example/settle/internal/synced"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/sqlite"
 )
 
 const (
@@ -86,13 +87,16 @@ func prepare(folder, data string) error {
 	return nil
 }
 
-// copyFile gives the copy its name only once all of it is on the disk.
-func copyFile(from, to string, alive func() error) error {
+// copyFile gives the copy its name only once all of it is on the disk, and has been read back.
+func copyFile(s *sqlite.Store, from, to string, alive func() error) error {
 	out, err := os.OpenFile(to+partial, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
 	if err != nil {
 		return err
 	}
-	if err := cmp.Or(fill(out, from, alive), out.Close()); err != nil {
+	if err = cmp.Or(fill(out, from, alive), out.Close()); err == nil {
+		err = s.CheckBackup(out.Name(), alive)
+	}
+	if err != nil {
 		_ = os.Remove(out.Name()) // tidy tries again
 		return err
 	}
@@ -114,16 +118,16 @@ func fill(out *os.File, from string, alive func() error) (err error) {
 }
 
 // tidy deletes this computer's unfinished files in a folder, and the surplus ones. It forgets those that have gone,
-// and records whether the folder is synced, which can change after it is chosen.
+// and records whether the folder is synced or local, which can change after it is chosen.
 func tidy(ctx context.Context, p *backupplan.Plan, folder string, surplus []string) error {
 	files := slices.Clone(p.Files) // abandoned work must not touch the plan
 	var undeleted error
-	var isSynced bool
+	var isSynced, isLocal bool
 	err := watch(ctx, folder, func(alive func() error) error {
 		if _, err := os.Stat(folder); err != nil {
 			return err
 		}
-		isSynced = synced.By(folder) != ""
+		isSynced, isLocal = synced.By(folder) != "", location.OnThisComputer(folder)
 		for i, file := range slices.Backward(files) {
 			if filepath.Dir(file) != folder || alive() != nil {
 				continue
@@ -147,6 +151,6 @@ func tidy(ctx context.Context, p *backupplan.Plan, folder string, surplus []stri
 	if err != nil {
 		return err
 	}
-	p.Files, p.Synced = files, isSynced
+	p.Files, p.Synced, p.Local = files, isSynced, isLocal
 	return undeleted
 }

@@ -1,12 +1,71 @@
 package autobackup
 
 import (
+	"bytes"
+	"cmp"
 	"context"
+	"io"
 	"os"
 	"path/filepath"
 
+	"settle.example/settle/app/internal/location"
+	"settle.example/settle/app/internal/wholefile"
+	"settle.example/settle/internal/feature/backupplan"
+	"settle.example/settle/internal/synced"
+	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 )
+
+// MoveRecovery moves the recovery file from the data folder to one that has no copy of the data, and returns its new path.
+func MoveRecovery(ctx context.Context, s *sqlite.Store, folder string) (string, error) {
+	folder, err := filepath.Abs(folder)
+	var risk string
+	switch {
+	case err != nil:
+		return "", err
+	case location.Within(folder, s.Dir()):
+		risk = "In Settle’s data folder, the recovery file would be lost with this computer."
+	case location.IsShared(ctx, s, folder):
+		risk = "In the shared folder, any member could use the recovery file to read everything."
+	case synced.By(folder) == synced.Library:
+		risk = synced.RecoveryRisk(folder)
+	case hasBackups(folder):
+		risk = "This folder has your backups. Anyone who found the recovery file with them could read everything."
+	default:
+		to := filepath.Join(folder, sqlite.RecoveryName)
+		return to, s.ReleaseRecovery(ctx, func(text []byte) error { return saveRecovery(ctx, to, text) })
+	}
+	return "", marketplace.Errorf(marketplace.Refused, "%s Choose somewhere else, such as a separate USB stick.", risk)
+}
+
+func hasBackups(folder string) bool {
+	_, err := os.Stat(filepath.Join(folder, backupplan.Subfolder))
+	return err == nil || filepath.Base(folder) == backupplan.Subfolder
+}
+
+// saveRecovery succeeds only if the copy is readable in full. It never replaces a different file.
+func saveRecovery(ctx context.Context, to string, text []byte) error {
+	isSaved := func() bool {
+		there, err := os.ReadFile(to)
+		return err == nil && bytes.Equal(there, text)
+	}
+	if _, err := os.Lstat(to); err == nil && !isSaved() { // an interrupted move can be repeated
+		return marketplace.Errorf(marketplace.Refused, "A file called %s already exists in %s. "+
+			"It may belong to another system. Choose another folder.", filepath.Base(to), filepath.Dir(to))
+	}
+	err := wholefile.Write(ctx, to, "The recovery file", func(w io.Writer) error {
+		_, err := w.Write(text)
+		if file, ok := w.(*os.File); ok {
+			return cmp.Or(err, file.Sync()) // the USB stick may be pulled out at once
+		}
+		return err
+	})
+	if err == nil && !isSaved() {
+		return marketplace.Errorf(marketplace.Unavailable, "Settle could not read the copy it saved in %s. "+
+			"The original file is still on this computer. Try another USB stick.", filepath.Dir(to))
+	}
+	return err
+}
 
 // RecoveryWarning is empty unless the recovery file is in a folder of backups, directly inside it or above it.
 func RecoveryWarning(backups string) string {

@@ -56,3 +56,12 @@ func TestRestoredWorkNeedsNoReminder(t *testing.T) {
 	l.Computer = l.Add(s, err)
 	expect.Equal(t, l.taskAfter(0), "")
 }
+
+func TestBackupsOnThisComputerDoNotEndTheReminder(t *testing.T) {
+	l := newLaptop(t)
+	t.Setenv("HOME", l.drive)
+	t.Setenv("USERPROFILE", l.drive)
+	l.work()
+	l.use()
+	expect.Contains(t, l.taskAfter(7), "away from this computer")
+}

@@ -6,9 +6,11 @@ import (
 	"context"
 	"os"
 	"path/filepath"
+	"strings"
 	"time"
 
 	"settle.example/settle/internal/feature/delivery"
+	"settle.example/settle/internal/synced"
 	"settle.example/settle/marketplace"
 )
 
@@ -69,4 +71,25 @@ func Within(path, outer string) bool {
 		}
 	}
 	return false
+}
+
+// OnThisComputer reports whether a folder would be lost with this computer, as far as Settle can tell.
+func OnThisComputer(folder string) bool {
+	home, err := os.UserHomeDir()
+	if err != nil || synced.By(folder) != "" {
+		return false
+	}
+	drive := filepath.VolumeName(home) // only on Windows
+	return Within(folder, home) || drive != "" && strings.EqualFold(drive, filepath.VolumeName(folder))
+}
+
+// ForBackups suggests a folder: the user's work OneDrive or network drive or, failing those, one on this computer.
+func ForBackups() string {
+	home, _ := os.UserHomeDir() // an empty name is passed over
+	for _, folder := range []string{os.Getenv("OneDriveCommercial"), os.Getenv("HOMESHARE"), filepath.Join(home, "Documents"), home} {
+		if info, err := os.Stat(folder); err == nil && info.IsDir() && filepath.IsAbs(folder) {
+			return folder
+		}
+	}
+	return ""
 }

@@ -2,14 +2,13 @@ package location_test
 
 import (
 	"context"
+	"errors"
 	"os"
 	"path/filepath"
 	"testing"
 
 	"settle.example/settle/app/internal/location"
-	"settle.example/settle/internal/feature/backupplan"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
 )
 
 type sharing string
@@ -30,26 +29,18 @@ func TestWhatIsInTheSharedFolder(t *testing.T) {
 	}
 }
 
-func TestTheRecoveryFileOnlyMovesSomewhereSafe(t *testing.T) {
-	data, shared, drive, used, stick := t.TempDir(), t.TempDir(), t.TempDir(), t.TempDir(), t.TempDir()
-	file, backups := filepath.Join(data, "recovery.txt"), filepath.Join(drive, backupplan.Subfolder)
-	expect.NoError(t, os.WriteFile(file, []byte("ours"), 0o600))
-	expect.NoError(t, os.WriteFile(filepath.Join(used, "recovery.txt"), []byte("theirs"), 0o600))
-	expect.NoError(t, os.Mkdir(backups, 0o700))
-	library := t.TempDir()
-	expect.NoError(t, os.WriteFile(filepath.Join(library, ".849C9593-D756-4E56-8D6E-42412F2A707B"), nil, 0o600))
-	for folder, want := range map[string]string{
-		data: "data folder", shared: "shared folder", drive: "your backups", backups: "your backups", used: "already exists",
-		filepath.Join(stick, "typo"): "does not exist", library: "anyone in the team",
-	} {
-		_, err := location.MoveRecovery(t.Context(), sharing(shared), file, folder)
-		expect.Contains(t, marketplace.Sentence(err), want)
+func TestBackupsAreSuggestedAwayFromThisComputer(t *testing.T) {
+	home, drive := t.TempDir(), t.TempDir()
+	documents, oneDrive := filepath.Join(home, "Documents"), filepath.Join(home, "OneDrive - NHS")
+	expect.NoError(t, errors.Join(os.Mkdir(documents, 0o700), os.Mkdir(oneDrive, 0o700)))
+	for name, value := range map[string]string{"HOME": home, "USERPROFILE": home, "HOMESHARE": "", "OneDriveCommercial": ""} {
+		t.Setenv(name, value)
 	}
-	moved, err := location.MoveRecovery(t.Context(), sharing(shared), file, stick)
-	expect.NoError(t, err)
-	content, err := os.ReadFile(moved)
-	expect.NoError(t, err)
-	expect.Equal(t, string(content), "ours")
-	_, err = os.Stat(file)
-	expect.Equal(t, os.IsNotExist(err), true)
+	expect.Equal(t, location.ForBackups(), documents)
+	expect.Equal(t, location.OnThisComputer(documents), true)
+	t.Setenv("HOMESHARE", drive)
+	expect.Equal(t, location.ForBackups(), drive)
+	t.Setenv("OneDriveCommercial", oneDrive)
+	expect.Equal(t, location.ForBackups(), oneDrive)
+	expect.Equal(t, location.OnThisComputer(oneDrive), false)
 }

@@ -16,7 +16,7 @@ type Backend interface {
 	// Demo prepares the demo in a folder of its own, which Open then shows.
 	Demo(ctx context.Context, progress func(done, total int)) error
 	// Restore restores a backup and returns a notice for the user.
-	Restore(ctx context.Context, file, recovery, passphrase string, progress func(done, total int)) (sentence string, err error)
+	Restore(ctx context.Context, r Restoring, progress func(done, total int)) (sentence string, err error)
 	// ReadInvitation and ParseInvitation read an invitation from a file, or from what was typed. They fail with one
 	// sentence on what is wrong.
 	ReadInvitation(ctx context.Context, path string) (Invitation, error)
@@ -50,4 +50,11 @@ type Founding struct {
 
 	MailDomains     string // see [marketplace.SetMailDomains]
 	RequireApproval bool   // of hosts and volunteers
+}
+
+// Restoring is what a person gives to restore a backup.
+type Restoring struct {
+	File                 string
+	Recovery, Passphrase string
+	AsRegistrar          bool // because no registrar is left
 }

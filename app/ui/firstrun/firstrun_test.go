@@ -42,7 +42,7 @@ func (b *backend) Demo(_ context.Context, progress func(done, total int)) error 
 	return b.err
 }
 
-func (b *backend) Restore(context.Context, string, string, string, func(done, total int)) (string, error) {
+func (b *backend) Restore(context.Context, firstrun.Restoring, func(done, total int)) (string, error) {
 	return "You take part again.", b.err
 }
 

@@ -42,7 +42,7 @@ func (p *page) goBack(err error) fyne.CanvasObject {
 	restore := func() {
 		p.run("Restoring the earlier copy", func(sentence string) { p.showNotice("Your data has been restored", sentence) },
 			func(ctx context.Context, progress func(int, int)) (string, error) {
-				return p.backend.Restore(ctx, path, "", "", progress)
+				return p.backend.Restore(ctx, Restoring{File: path}, progress)
 			})
 	}
 	return xwidget.NewTitledCard("Restore your data from before the update", xwidget.VBox(look.Space16,

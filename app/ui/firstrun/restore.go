@@ -16,15 +16,22 @@ import (
 func (p *page) restore() {
 	file, recovery, pass := xwidget.NewTextField("No file selected"), xwidget.NewTextField("No file selected"), xwidget.NewPasswordField()
 	fileField := xwidget.NewField("Backup file", "Use your most recent backup", file)
-	summary := xwidget.NewErrorSummary(fileField)
+	recoveryField := xwidget.NewField("Recovery file", "You need this on a new computer, or if you have forgotten your passphrase. "+
+		"Your Settle registrar (who manages access) has it", recovery)
+	registrar := xwidget.NewCheckBox("Make me a registrar, because no other registrar is left", nil)
+	summary := xwidget.NewErrorSummary(fileField, recoveryField)
 	submit := func() {
 		fileField.SetError(needed(file.Text(), "Select the backup file"))
+		recoveryField.SetError("")
+		if registrar.Checked {
+			recoveryField.SetError(needed(recovery.Text(), "Select the recovery file to become a registrar"))
+		}
 		if !summary.Update() {
 			return
 		}
-		backup, key, words := file.Text(), recovery.Text(), pass.Text()
+		given := Restoring{File: file.Text(), Recovery: recovery.Text(), Passphrase: pass.Text(), AsRegistrar: registrar.Checked}
 		p.run("Restoring the backup", func(sentence string) { p.showNotice("Your data has been restored", sentence) }, func(ctx context.Context, progress func(int, int)) (string, error) {
-			return p.backend.Restore(ctx, backup, key, words, progress)
+			return p.backend.Restore(ctx, given, progress)
 		})
 	}
 	p.put(look.ReadableWidth, xwidget.NewForm(submit, xwidget.VBox(look.Space24,
@@ -34,10 +41,10 @@ func (p *page) restore() {
 		summary,
 		xwidget.NewCard(xwidget.VBox(look.Space24,
 			xwidget.VBox(look.Space8, fileField, xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Select backup file", func() { p.pick(file) }))),
-			xwidget.VBox(look.Space8, xwidget.NewField("Recovery file", "You need this file if you are using a new "+
-				"computer or have forgotten your passphrase. On a new computer, the data is read-only without it.", recovery),
+			xwidget.VBox(look.Space8, recoveryField,
 				xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Select recovery file", func() { p.pick(recovery) }))),
-			xwidget.NewField("Recovery file passphrase", "Leave this blank if you did not set one", pass))),
+			xwidget.NewField("Recovery file passphrase", "Leave this blank if you did not set one", pass),
+			registrar)),
 		xwidget.ButtonRow(xwidget.NewButton(xwidget.Primary, "Restore", submit), xwidget.NewButton(xwidget.Secondary, "Back", p.start)))))
 	p.window.Canvas().Focus(file.FocusTarget())
 }

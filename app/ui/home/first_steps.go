@@ -25,7 +25,8 @@ var stepRoutes = map[marketplace.TaskKind]ui.Route{
 	today.StepGuardian: ui.To(ui.PageSpeakUp).Set("show", "details"),
 	today.StepScheme:   ui.To(ui.PageScheme),
 	today.StepStays:    ui.To(ui.PageImport).Set("what", "stays"),
-	today.StepBackup:   ui.To(ui.PageSettings),
+	today.StepBackup:   ui.Safekeeping(),
+	today.StepRecovery: ui.Safekeeping(),
 	today.StepFolder:   ui.To(ui.PageSharing),
 	today.StepAlwaysOn: ui.AlwaysOnComputer(),
 }
@@ -59,9 +60,6 @@ func (s *screen) firstSteps(summary today.Summary, comeFirst bool) (rows []fyne.
 		}
 		start := func() {
 			switch t.Kind {
-			case today.StepRecovery:
-				ui.ShowRecoveryFile(s.desk, t.Title, summary.RecoveryFile, s.load)
-				return
 			case today.StepFolder:
 				if source, ok := s.data.(folderform.Source); ok {
 					folderform.Open(s.desk, source, s.load)

@@ -46,6 +46,7 @@ var topics = map[today.Topic]struct {
 	today.TopicRents:    {look.IconPound, "", ui.To(ui.PageCap).Set("do", "newer")},
 	today.TopicCap:      {look.IconPound, "", ui.To(ui.PageCap)},
 	today.TopicCohort:   {look.IconBookings, "", ui.HostsAnswers()},
+	today.TopicBackups:  {look.IconDownload, "", ui.Safekeeping()},
 	today.TopicComputer: {look.IconDownload, "", ui.To(ui.PageSettings)},
 	today.TopicSearches: {look.IconWelcome, "", ui.VolunteerRequests()},
 	today.TopicHelp:     {look.IconWelcome, ui.PageWelcome, ui.To(ui.PageWelcome).Set("view", "mine")},

@@ -14,9 +14,11 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// Backups is a [Machine] that can make backups automatically. Its methods are called in the background.
+// Backups makes backups automatically. Its methods are called in the background.
 type Backups interface {
 	BackupPlan(ctx context.Context) (backupplan.Plan, error)
+	// SuggestBackupFolder returns "" if it finds none. local means that the folder would be lost with this computer.
+	SuggestBackupFolder() (folder string, local bool)
 	// UseBackupFolder makes a backup there at once.
 	UseBackupFolder(ctx context.Context, folder string) error
 	StopBackups(ctx context.Context) error
@@ -26,48 +28,76 @@ type Backups interface {
 type backupCard struct {
 	desk    ui.Desk
 	machine Backups
-	chosen  func() // after a new folder has its first backup
+	loaded  func(backupplan.Plan) // may be nil
 	latest  ui.Latest
 
-	folder      string
-	status      *xwidget.Text
-	problem     *fyne.Container
-	stop, retry *xwidget.Button
-	body        *fyne.Container
+	folder, suggestedFolder        string
+	suggestsAway                   bool // the suggested folder is away from this computer
+	status                         *xwidget.Text
+	problem, body                  *fyne.Container
+	suggested, choose, stop, retry *xwidget.Button
 }
 
-func (c *backupCard) content() fyne.CanvasObject {
+// backupState is the plan and, while backups are off, a folder to suggest.
+type backupState struct {
+	backupplan.Plan
+	suggested      string
+	suggestedLocal bool
+}
+
+func (c *backupCard) content(title string) fyne.CanvasObject {
 	c.status, c.problem = xwidget.NewText(xwidget.Body, ""), xwidget.VBox(0)
-	choose := xwidget.NewButton(xwidget.Secondary, "Choose a backup folder", func() {
+	c.suggested = xwidget.NewButton(xwidget.Secondary, "Use the suggested folder", func() { c.use(c.suggestedFolder) })
+	c.choose = xwidget.NewButton(xwidget.Secondary, "Choose a backup folder", func() {
 		ui.ChooseFolder(c.desk.Window(), c.desk.Work(), "Choose a folder for backups", c.use)
 	})
 	c.retry = xwidget.NewButton(xwidget.Secondary, "Try again", func() { c.use(c.folder) })
 	c.stop = xwidget.NewButton(xwidget.Secondary, "Stop automatic backups", func() {
-		c.change("Stopping backups", "Automatic backups are off. Your existing backups have been kept.", c.machine.StopBackups, nil)
+		c.change("Stopping backups", "Automatic backups are off. Your existing backups have been kept.", c.machine.StopBackups)
 	})
-	c.problem.Hidden, c.retry.Hidden, c.stop.Hidden = true, true, true
-	c.body = xwidget.VBox(look.Space16, c.problem, c.status, xwidget.Flow(look.Space16, c.retry, choose, c.stop),
-		xwidget.NewText(xwidget.Muted, "Use a folder away from this computer, such as your own network drive or OneDrive. "+
-			"Parts of a backup are not encrypted, so do not share the folder. To restore a backup on a new computer, "+
-			"you will also need your scheme’s recovery file. Keep that file somewhere else."))
-	return xwidget.NewTitledCard("Automatic backups", c.body)
+	c.problem.Hidden, c.suggested.Hidden, c.retry.Hidden, c.stop.Hidden = true, true, true, true
+	c.body = xwidget.VBox(look.Space16, c.problem, c.status, xwidget.Flow(look.Space16, c.retry, c.suggested, c.choose, c.stop))
+	return xwidget.NewTitledCard(title, c.body)
 }
 
 func (c *backupCard) load() {
-	ui.Load(c.desk.Work(), &c.latest, c.machine.BackupPlan, func(p backupplan.Plan, err error) {
+	ui.Load(c.desk.Work(), &c.latest, func(ctx context.Context) (now backupState, err error) {
+		if now.Plan, err = c.machine.BackupPlan(ctx); now.Folder == "" {
+			now.suggested, now.suggestedLocal = c.machine.SuggestBackupFolder()
+		}
+		return now, err
+	}, func(now backupState, err error) {
 		if err != nil {
 			c.status.SetContent(marketplace.Sentence(err))
 			return
 		}
-		c.folder = p.Folder
-		c.status.SetContent(cmp.Or(p.Sentence(), "Automatic backups are off. Choose a folder to turn them on."))
+		c.folder, c.suggestedFolder = now.Folder, now.suggested
+		c.suggestsAway = now.suggested != "" && !now.suggestedLocal
+		c.status.SetContent(cmp.Or(now.Sentence(), now.advice()))
 		c.problem.Objects = nil
-		if p.Problem != "" {
-			c.problem.Add(xwidget.NewBanner(xwidget.BannerWarning, "", p.Problem))
+		if now.Problem != "" {
+			c.problem.Add(xwidget.NewBanner(xwidget.BannerWarning, "", now.Problem))
 		}
-		c.problem.Hidden, c.retry.Hidden, c.stop.Hidden = p.Problem == "", p.Problem == "", p.Folder == ""
+		c.problem.Hidden, c.retry.Hidden = now.Problem == "", now.Problem == ""
+		c.suggested.Hidden, c.stop.Hidden = now.suggested == "", now.Folder == ""
 		c.body.Refresh()
+		if c.loaded != nil {
+			c.loaded(now.Plan)
+		}
 	})
+}
+
+// advice is for a computer whose backups are off.
+func (b backupState) advice() string {
+	const off = "Automatic backups are off. "
+	const away = "Choose a folder away from this computer, such as your own OneDrive or network drive."
+	switch {
+	case b.suggested == "":
+		return off + away
+	case b.suggestedLocal:
+		return off + away + " If you do not have one yet, Settle suggests " + b.suggested + ", which would be lost with this computer."
+	}
+	return off + "Settle suggests saving them in " + b.suggested + ". They are encrypted."
 }
 
 func (c *backupCard) use(folder string) {
@@ -75,19 +105,12 @@ func (c *backupCard) use(folder string) {
 	if c.folder != "" && c.folder != folder {
 		done += " Your earlier backups are still in " + c.folder + "."
 	}
-	var next func()
-	if c.folder != folder {
-		next = c.chosen
-	}
-	c.change("Making a backup", done, func(ctx context.Context) error { return c.machine.UseBackupFolder(ctx, folder) }, next)
+	c.change("Making a backup", done, func(ctx context.Context) error { return c.machine.UseBackupFolder(ctx, folder) })
 }
 
-func (c *backupCard) change(title, done string, do func(context.Context) error, next func()) {
+func (c *backupCard) change(title, done string, do func(context.Context) error) {
 	deskwork.Long(c.desk, title, func(ctx context.Context, _ func(int, int)) error { return do(ctx) }, func() {
 		c.desk.Toast(done, nil)
 		c.load()
-		if next != nil {
-			next()
-		}
 	})
 }

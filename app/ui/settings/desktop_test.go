@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/settings"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
@@ -35,7 +36,7 @@ func (d *desktop) WriteLog(w io.Writer) error {
 func showMachine(t *testing.T, m settings.Machine) *uitest.Desk {
 	t.Helper()
 	desk := uitest.New(t)
-	desk.Put(settings.New(desk, data{}, m))
+	desk.Put(settings.New(desk, data{}, m, ui.To(ui.PageSettings)))
 	return desk
 }
 

@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/backupplan"
 	"settle.example/settle/marketplace"
 )
 
@@ -92,9 +93,10 @@ func (s *screen) removePassphrase() {
 
 // protect locks the key in the background, which takes a moment by design.
 func (s *screen) protect(passphrase, toast string, done func(), failed func(error)) {
-	ui.Load(s.desk.Work(), &s.locking, func(ctx context.Context) (struct{}, error) {
-		return struct{}{}, s.machine.SetPassphrase(ctx, passphrase)
-	}, func(_ struct{}, err error) {
+	ui.Load(s.desk.Work(), &s.locking, func(ctx context.Context) (backupplan.Recovery, error) {
+		err := s.machine.SetPassphrase(ctx, passphrase)
+		return s.machine.Recovery(), err
+	}, func(recovery backupplan.Recovery, err error) {
 		if err != nil {
 			failed(err)
 			return
@@ -102,6 +104,9 @@ func (s *screen) protect(passphrase, toast string, done func(), failed func(erro
 		s.desk.Toast(toast, nil)
 		s.load()
 		done()
+		if recovery.Path != "" && passphrase != "" { // either it undoes the passphrase, or it would be forgotten with it
+			s.desk.Go(ui.Safekeeping())
+		}
 	})
 }
 

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/settings"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
@@ -21,7 +22,7 @@ func TestThePageSaysHonestlyHowTheKeyIsKept(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			desk := uitest.New(t)
-			desk.Put(settings.New(desk, data{}, &machine{kept: c.kept}))
+			desk.Put(settings.New(desk, data{}, &machine{kept: c.kept}, ui.To(ui.PageSettings)))
 			uitest.Wants(t, desk.Page(), c.words)
 		})
 	}
@@ -41,7 +42,7 @@ func fill(t *testing.T, desk *uitest.Desk, first, again string) uitest.Shown {
 
 func TestAPassphraseIsSetOnceItIsTypedTwice(t *testing.T) {
 	desk, m := uitest.New(t), &machine{}
-	desk.Put(settings.New(desk, data{}, m))
+	desk.Put(settings.New(desk, data{}, m, ui.To(ui.PageSettings)))
 	uitest.Press(t, desk, "Set a passphrase")
 	fill(t, desk, "", "")
 	fill(t, desk, "four words that last", "four words that lost")
@@ -65,7 +66,7 @@ func TestAPassphraseIsSetOnceItIsTypedTwice(t *testing.T) {
 
 func TestANewKeyIsMadeOnlyWhenOneSaysSo(t *testing.T) {
 	desk, m := uitest.New(t), &machine{}
-	desk.Put(settings.New(desk, data{}, m))
+	desk.Put(settings.New(desk, data{}, m, ui.To(ui.PageSettings)))
 	uitest.Press(t, desk, "Create a new key")
 	if m.renewed != 0 {
 		t.Fatal("it did not wait for an answer")
@@ -84,7 +85,7 @@ func TestANewKeyIsMadeOnlyWhenOneSaysSo(t *testing.T) {
 
 func TestTheSourcesAreTextAndNotMarkdown(t *testing.T) {
 	desk := uitest.New(t)
-	desk.Put(settings.New(desk, data{}, &machine{}))
+	desk.Put(settings.New(desk, data{}, &machine{}, ui.To(ui.PageSettings)))
 	uitest.Press(t, desk, "View sources")
 	var headings int
 	uitest.Find(desk.Sheets[0].Content, func(x *xwidget.Text) bool {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"testing"
 
+	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/settings"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
@@ -18,7 +19,7 @@ func (withRecords) Audit(context.Context) ([]marketplace.AuditRow, error) { retu
 func TestAHostCanCopyAndEraseHerOwnDetails(t *testing.T) {
 	desk := uitest.New(t)
 	desk.Person.Roles = marketplace.RoleHost
-	desk.Put(settings.New(desk, withRecords{}, &desktop{}))
+	desk.Put(settings.New(desk, withRecords{}, &desktop{}, ui.To(ui.PageSettings)))
 	uitest.Press(t, desk, "Save a copy of my data")
 	expect.Equal(t, desk.Offered, []string{"Your data in Settle.html"})
 	uitest.Press(t, desk, "Erase personal details")

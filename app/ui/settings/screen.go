@@ -14,12 +14,15 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/feature/backupplan"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/held"
 )
 
 // Machine is what the page asks of this computer.
 type Machine interface {
+	Backups
+	RecoveryFile
 	// Folder returns where the data is.
 	Folder() string
 	// State reads the disk; it is called in the background.
@@ -38,8 +41,8 @@ type Machine interface {
 
 // State describes the data folder.
 type State struct {
-	Size     int64  // what the data takes up, in bytes
-	Recovery string // path of the recovery file while it still lies beside the data, or nothing
+	Size     int64 // what the data takes up, in bytes
+	Recovery backupplan.Recovery
 	Key      KeyKept
 
 	KeepPassphrase bool // it cannot be removed, because the password store does not last
@@ -59,7 +62,6 @@ type screen struct {
 	sizeText, auditText, keyText *xwidget.Text
 	warning, keyActs, result     *fyne.Container
 	backups                      *backupCard // nil if they are not offered
-	recovery                     string      // see [State]
 }
 
 var (
@@ -68,7 +70,10 @@ var (
 )
 
 // New makes the page.
-func New(desk ui.Desk, data Data, m Machine) ui.Screen {
+func New(desk ui.Desk, data Data, m Machine, r ui.Route) ui.Screen {
+	if r.Get("view") == ui.Safekeeping().Get("view") && !desk.Me().Removed {
+		return &safekeeping{desk: desk, machine: m, settingUp: r.Get("then") == "scheme"}
+	}
 	return &screen{desk: desk, data: data, machine: m}
 }
 
@@ -93,11 +98,9 @@ func (s *screen) Content() fyne.CanvasObject {
 	if card := s.records(); card != nil {
 		content.Objects = slices.Insert(content.Objects, 2, card)
 	}
-	if b, ok := s.machine.(Backups); ok && !s.desk.Me().Removed {
-		s.backups = &backupCard{desk: s.desk, machine: b, chosen: func() {
-			s.askAboutRecovery("Now move the recovery file off this computer")
-		}}
-		content.Objects = slices.Insert(content.Objects, 1, s.backups.content())
+	if !s.desk.Me().Removed {
+		s.backups = &backupCard{desk: s.desk, machine: s.machine}
+		content.Objects = slices.Insert(content.Objects, 1, s.backups.content("Automatic backups"))
 	}
 	// First, for those who cannot read the rest yet.
 	content.Objects = slices.Insert(content.Objects, 1, ui.AppearanceCard(s.desk))
@@ -131,25 +134,14 @@ func (s *screen) load() {
 }
 
 // warn says that the recovery file still lies beside the data, where it does.
-func (s *screen) warn(file string) {
-	s.warning.Objects, s.recovery = nil, file
-	if file != "" {
-		s.warning.Add(xwidget.NewBanner(xwidget.BannerWarning, "The recovery file is still on this computer",
-			"Move "+file+" to a USB stick or print it, and keep it away from this computer. "+
-				"You will need the file if this computer is lost. Anyone who has the file, and its passphrase if you set one, "+
-				"can unlock your data.",
-			xwidget.NewButton(xwidget.Secondary, "Print or move recovery file", func() {
-				s.askAboutRecovery("Keep the recovery file somewhere safe")
-			})))
+func (s *screen) warn(recovery backupplan.Recovery) {
+	s.warning.Objects = nil
+	if recovery.Path != "" {
+		s.warning.Add(xwidget.NewBanner(xwidget.BannerWarning, "The recovery file is still on this computer", recovery.Risk(),
+			xwidget.NewButton(xwidget.Secondary, "Print or move recovery file", func() { s.desk.Go(ui.Safekeeping()) })))
 	}
-	s.warning.Hidden = file == ""
+	s.warning.Hidden = recovery.Path == ""
 	s.warning.Refresh()
-}
-
-func (s *screen) askAboutRecovery(title string) {
-	if s.recovery != "" {
-		ui.ShowRecoveryFile(s.desk, title, s.recovery, s.load)
-	}
 }
 
 // setAside says how many entries are not in effect, and why.
@@ -206,7 +198,7 @@ func (s *screen) about() fyne.CanvasObject {
 }
 
 func (s *screen) backup() {
-	name := "settle-backup-" + marketplace.DateOf(s.desk.Now()).String() + ".db"
+	name := "settle-backup-" + marketplace.DateOf(s.desk.Now()).String() + ".backup"
 	s.desk.Save("Save the backup", name, func(path string) {
 		deskwork.Long(s.desk, "Backing up to "+filepath.Base(path), func(ctx context.Context, progress func(int, int)) error {
 			return s.machine.Backup(ctx, path, progress)
@@ -248,8 +240,8 @@ func bytes(n int64) string {
 // Help says what to do for one's data.
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "Backups", Body: "You can make a backup while Settle is open. The backup does not contain this " +
-			"computer's keys, so personal details stay encrypted."},
+		{Heading: "Backups", Body: "You can make a backup while Settle is open. It is encrypted, and only this " +
+			"computer or your scheme’s recovery file can open it."},
 		{Heading: "If this computer is lost", Body: "Ask your Settle registrar (who manages access) to remove it straight away, " +
 			"so that it gets no more personal details. They can then invite your new computer. If there is no other registrar, " +
 			"start Settle on another computer and select “Restore a backup”. You will need the recovery file."},
@@ -257,7 +249,7 @@ func (s *screen) Help() []ui.HelpSection {
 			"You can also set a passphrase to enter when Settle starts. " +
 			"This protects the key from other people who use the same account."},
 		{Heading: "Checking your data", Body: "The check shows whether your data file has been damaged, or changed outside " +
-			"Settle. If it has been damaged, restore your latest backup. " +
+			"Settle. If it has been damaged, restore a backup from before the damage. " +
 			"Settle keeps the damaged file for 30 days, or until anyone’s details are erased."},
 		{Heading: "Changes not applied", Body: "Some changes cannot be applied until an earlier change arrives from " +
 			"another computer. Others are rejected because the person who made them did not have permission. " +

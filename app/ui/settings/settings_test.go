@@ -9,10 +9,14 @@ import (
 	"settle.example/settle/app/ui/settings"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/backupplan"
 	"settle.example/settle/marketplace"
 )
 
 type machine struct {
+	settings.RecoveryFile // package app tests these on a real store
+
+	plan    backupplan.Plan
 	backups []string
 	damaged []string
 	left    string
@@ -26,8 +30,10 @@ func (m *machine) Folder() string  { return "/home/mo/.local/share/settle" }
 func (m *machine) Version() string { return "0.1.0" }
 
 func (m *machine) State() (settings.State, error) {
-	return settings.State{Size: 12 << 20, Recovery: m.left, Key: m.kept}, nil
+	return settings.State{Size: 12 << 20, Recovery: m.Recovery(), Key: m.kept}, nil
 }
+
+func (m *machine) Recovery() backupplan.Recovery { return backupplan.Recovery{Path: m.left} }
 
 func (m *machine) SetPassphrase(_ context.Context, passphrase string) error {
 	m.set = append(m.set, passphrase)
@@ -54,7 +60,7 @@ func (d data) Audit(context.Context) ([]marketplace.AuditRow, error) { return d,
 
 func TestTheCheckSaysThatAllIsWellOrWhatIsDamaged(t *testing.T) {
 	desk, m := uitest.New(t), &machine{left: "/home/mo/.local/share/settle/recovery.txt"}
-	uitest.Shot(t, desk, "settings", settings.New(desk, data{{Verdict: marketplace.Verdict{Outcome: marketplace.Void}}}, m))
+	uitest.Shot(t, desk, "settings", settings.New(desk, data{{Verdict: marketplace.Verdict{Outcome: marketplace.Void}}}, m, ui.To(ui.PageSettings)))
 	uitest.Wants(t, desk.Page(), "Not all changes have been applied. 1 change is recorded as rejected.")
 	uitest.Press(t, desk, "Check now")
 	uitest.Wants(t, desk.Page(), "No problems found. Changes checked: 4217.")
@@ -66,7 +72,7 @@ func TestTheCheckSaysThatAllIsWellOrWhatIsDamaged(t *testing.T) {
 func TestABackupGoesWhereThePersonChose(t *testing.T) {
 	desk, m := uitest.New(t), &machine{}
 	desk.Pick = filepath.Join(t.TempDir(), "b.db")
-	desk.Put(settings.New(desk, data{}, m))
+	desk.Put(settings.New(desk, data{}, m, ui.To(ui.PageSettings)))
 	uitest.Press(t, desk, "Back up now")
 	if len(m.backups) != 1 || m.backups[0] != desk.Pick || len(desk.Toasts) != 1 {
 		t.Fatalf("backups %v, toasts %v", m.backups, desk.Toasts)
@@ -75,7 +81,7 @@ func TestABackupGoesWhereThePersonChose(t *testing.T) {
 
 func TestTheThemeIsKept(t *testing.T) {
 	desk := uitest.New(t)
-	desk.Put(settings.New(desk, data{}, &machine{}))
+	desk.Put(settings.New(desk, data{}, &machine{}, ui.To(ui.PageSettings)))
 	group := uitest.Find(desk.Window().Content(), func(*xwidget.RadioGroup) bool { return true })
 	group.OnChanged(xwidget.Option{Value: "dark"})
 	if desk.Prefs[ui.SettingTheme] != "dark" {

@@ -55,6 +55,7 @@ type Plan struct {
 	Entries uint64 // that this computer held when it checked
 	Problem string // why the latest attempt failed, and what to do
 	Synced  bool   // a program such as OneDrive uploads the folder
+	Local   bool   // the folder would be lost with this computer
 	Copies  int    // how many were made on the day of the latest
 }
 
@@ -92,9 +93,21 @@ func (p Plan) Sentence() string {
 	if p.Folder == "" {
 		return ""
 	}
+	said := p.usualSentence()
 	if p.Synced {
-		return p.syncedSentence()
+		said = p.syncedSentence()
 	}
+	if p.Local {
+		said += " This folder is on this computer, so the backups would be lost with it."
+	}
+	if old := p.Unencrypted(); len(old) > 0 {
+		said += " " + filepath.Base(old[len(old)-1]) + " is from an earlier version, and is not encrypted. " +
+			"Settle will delete it once your scheme’s recovery file has been moved or printed."
+	}
+	return said
+}
+
+func (p Plan) usualSentence() string {
 	often := "every 5 minutes"
 	if p.Size > maxQuick {
 		often = "every hour"

@@ -327,7 +327,6 @@ type Journey struct {
 
 // Setup is how far a new system or member has got.
 type Setup struct {
-	RecoveryFile                                   string // its path, while it is in the data folder
 	Rooms, Arrivals, Bookings, OwnRooms, OwnOffers bool
 	RoomToClaim                                    bool     // leads manage a room for this person
 	NoOutOfHours, NoPayer                          bool     // at the trust that the user leads

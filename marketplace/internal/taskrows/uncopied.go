@@ -1,13 +1,20 @@
 package taskrows
 
-import "settle.example/settle/marketplace"
+import (
+	"settle.example/settle/internal/feature/backupplan"
+	"settle.example/settle/marketplace"
+)
 
 // Uncopied is this computer's work that is not known to be on another computer or in a backup.
 type Uncopied struct {
 	Since     marketplace.Instant // when the oldest was saved; zero if there is none
 	Connected marketplace.Instant // the last connection, if that was under a version that kept no receipts
 	Alone     bool                // there is no other computer
+	Never     bool                // no backup has been made away from this computer
 	Problem   string              // with automatic backups
+	Damaged   bool                // the latest of those has damaged records
+
+	Recovery backupplan.Recovery
 
 	Automatic  bool                   // backups are on
 	NotResumed bool                   // a backup was recently restored on this new computer, and they have never been on here

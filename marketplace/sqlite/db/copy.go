@@ -10,12 +10,12 @@ import (
 // pagesAtOnce is the number of 4 KiB pages copied between two checks for cancellation.
 const pagesAtOnce = 512
 
-// Copy copies the snapshot of from into a new file at path, and checks the copy.
+// Copy copies the snapshot of from into a new file at path, and checks the copy. It does not wait for the disk.
 func Copy(ctx context.Context, path string, from *Conn, progress func(done, total int)) (err error) {
 	if err := keepPrivate(path); err != nil {
 		return err
 	}
-	to, err := newConn(dsn(path, "_synchronous=FULL"))
+	to, err := newConn(dsn(path, "_synchronous=OFF&_journal_mode=OFF"))
 	if err != nil {
 		return err
 	}
@@ -32,6 +32,14 @@ func Copy(ctx context.Context, path string, from *Conn, progress func(done, tota
 		return err
 	}
 	return CheckPages(to, "quick_check")
+}
+
+// CopyToMemory is [Copy] without a file.
+func CopyToMemory(from *Conn) ([]byte, error) {
+	if err := CheckPages(from, "quick_check"); err != nil {
+		return nil, err
+	}
+	return from.c.Serialize("main")
 }
 
 func copyPages(ctx context.Context, to, from *sqlite3.SQLiteConn, progress func(done, total int)) (err error) {

@@ -1,0 +1,64 @@
+package main
+
+import (
+	"errors"
+
+	"settle.example/settle/app/setup"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+// restoreCmd restores a backup.
+type restoreCmd struct {
+	File           string `arg:"" type:"path" help:"The backup file."`
+	Recovery       string `placeholder:"FILE" type:"path" help:"The recovery file. You need it unless the backup was made in this data folder, and its security key still opens. It does not change your roles."`
+	PassphraseFile string `placeholder:"FILE" type:"path" help:"A file that has the recovery file's passphrase on its first line."`
+}
+
+// Run restores it.
+func (c *restoreCmd) Run(e *env) error {
+	dir, err := e.folder()
+	if err != nil {
+		return err
+	}
+	given, err := readPassphrase(c.PassphraseFile)
+	if err != nil {
+		return err
+	}
+	var s *sqlite.Store
+	var done sqlite.Restored
+	if err := e.unlocking(func(o sqlite.Options) error {
+		return given.try(func(passphrase string) (err error) {
+			s, done, err = sqlite.Restore(e.ctx, c.File, dir, sqlite.Restoring{Recovery: c.Recovery, Passphrase: passphrase, Options: nowAsUsage(o)})
+			return err
+		})
+	}); err != nil {
+		return err
+	}
+	me, err := s.Me(e.ctx)
+	if err = errors.Join(err, s.Close()); err != nil {
+		return err
+	}
+	if done.Sentence != "" {
+		e.say("%s", done.Sentence)
+	}
+	device := ""
+	if !me.Device.IsZero() {
+		device = me.Device.String()
+	}
+	err = e.answer(struct {
+		System   string `json:"system"`
+		Device   string `json:"device,omitempty"`
+		MayWrite bool   `json:"may_write"`
+		Kept     string `json:"kept,omitempty"`
+		Damaged  bool   `json:"damaged,omitempty"`
+	}{me.System, device, done.MayWrite, done.Kept, done.Damaged}, func(p *paper) {
+		p.f("%s has been restored. Its data is in %s.\n", line(me.System), dir)
+		if done.Kept != "" {
+			p.f("%s\n", setup.KeptAside(done.Kept))
+		}
+	})
+	if err == nil && done.Damaged {
+		return errPartial
+	}
+	return err
+}

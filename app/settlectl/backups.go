@@ -7,6 +7,7 @@ import (
 	"settle.example/settle/internal/feature/backupplan"
 	"settle.example/settle/internal/synced"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -77,6 +78,19 @@ func (c *backupCmd) setUp(e *env, s *sqlite.Store) error {
 			"To move the file to a USB stick, run %s.", moveRecoveryLine)
 	}
 	return err
+}
+
+func (e *env) recordRecoveryIsSafe(s *sqlite.Store, me marketplace.Me) error {
+	if !me.Roles.Has(marketplace.RoleRegistrar) {
+		return marketplace.Errorf(marketplace.NotAllowed, "Only a Settle registrar (who manages access) can record this.")
+	}
+	if s.Recovery().Path != "" {
+		return marketplace.Errorf(marketplace.Refused, "The recovery file is still in this data folder. Run %s.", moveRecoveryLine)
+	}
+	if err := (accesslog.Export{File: accesslog.RecoveryFile}).Record(e.ctx, s); err != nil {
+		return err
+	}
+	return e.answer(struct{}{}, func(p *paper) { p.f("You have recorded that the recovery file is in a safe place.\n") })
 }
 
 // lockRecovery locks a recovery file that would undo the passphrase or password store. It never changes a command's result.

@@ -108,16 +108,19 @@ type backupCmd struct {
 	Folder string `xor:"automatic" placeholder:"FOLDER" help:"Back up to this folder now, and then automatically as your records change."`
 	Stop   bool   `xor:"automatic,recovery" help:"Stop making automatic backups."`
 
-	MoveRecovery string `xor:"recovery" placeholder:"FOLDER" help:"Move the recovery file to this folder, away from this computer and its backups."`
+	MoveRecovery   string `xor:"recovery" placeholder:"FOLDER" help:"Move the recovery file to this folder, away from this computer and its backups."`
+	RecoveryIsSafe bool   `xor:"automatic,recovery" help:"As a registrar, record that you have seen the recovery file in a safe place. You only need this if Home asks."`
 }
 
 // Run copies it.
 func (c *backupCmd) Run(e *env) error {
-	if automatic := c.Folder != "" || c.MoveRecovery != "" || c.Stop; automatic == (c.File != "") {
+	if automatic := c.Folder != "" || c.MoveRecovery != "" || c.Stop || c.RecoveryIsSafe; automatic == (c.File != "") {
 		return usageError{errors.New("enter either a file for the backup, --folder FOLDER, --move-recovery FOLDER or --stop")}
 	}
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
 		switch {
+		case c.RecoveryIsSafe:
+			return e.recordRecoveryIsSafe(s, me)
 		case c.Stop:
 			return e.stopBackups(s)
 		case c.File == "":

@@ -308,7 +308,7 @@ func otherLines(x marketplace.Task) []string {
 		return []string{"View approvals: " + words("approvals")}
 	case topic == today.TopicContact:
 		return []string{"View your details: " + words("member contact")}
-	case x.Kind == "move_recovery_file":
+	case x.Kind == "move_recovery_file" && len(x.Ways()) == 0:
 		return []string{"Move the file: " + moveRecoveryLine}
 	case x.Kind == "back_up_work", x.Kind == "check_backups":
 		return []string{"Choose a backup folder: " + words("backup --folder FOLDER")}

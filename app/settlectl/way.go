@@ -322,6 +322,8 @@ func commandLine(c marketplace.Command) string {
 		return words("member write-again", c.Device.String()[:shortDigits])
 	case marketplace.ChangeRoles:
 		return words("member roles", short(c.Person), "--org", c.Org, "--roles", cmp.Or(c.Roles.String(), `""`))
+	case accesslog.Export: // only the task about the recovery file offers one
+		return words("backup --recovery-is-safe")
 	case marketplace.WithdrawInvitation:
 		return words("member withdraw", short(marketplace.SubjectOf(c.Invitation)))
 	case marketplace.RevokeDevice:

@@ -274,7 +274,11 @@ func (w *logWriter) addExports() {
 		}
 		f := r.Fact.(*marketplace.DetailsSaved)
 		r.Void = false // the file exists whatever has happened to the computer
-		e := w.add(r, kindExport, marketplace.ID{}, "Saved "+cmp.Or(fileWords[File(f.File)], "personal details to a file"))
+		what := "Saved " + cmp.Or(fileWords[File(f.File)], "personal details to a file")
+		if File(f.File) == RecoveryFile {
+			what = "Recorded that the recovery file is kept outside Settle"
+		}
+		e := w.add(r, kindExport, marketplace.ID{}, what)
 		e.About = when(f.People > 0, plural.Count(f.People, "person", "people"))
 	}
 }

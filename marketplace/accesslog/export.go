@@ -39,7 +39,7 @@ const (
 	MemberList     File = 20
 	EmailAddresses File = 21
 
-	RecoveryFile File = 22 // recorded once, when Settle finds that it has left the founder's data folder
+	RecoveryFile File = 22 // it has left the founder's data folder, or another registrar has seen it
 )
 
 var fileWords = map[File]string{
@@ -51,7 +51,7 @@ var fileWords = map[File]string{
 	AutomaticBackups: "a backup of all data, and turned on automatic backups", DraftEmails: "draft emails to hosts and volunteers",
 	Letter: "a letter for a letting agent or bank", Guarantees: "a list of guarantees",
 	ArrivalList: "a list of arrivals", BookingList: "a list of bookings", MemberList: "a list of members",
-	EmailAddresses: "members’ email addresses to the clipboard", RecoveryFile: "the recovery file outside Settle, on or before this date",
+	EmailAddresses: "members’ email addresses to the clipboard",
 }
 
 // Export is the command that records saving personal details to a file. The zero Export records nothing.

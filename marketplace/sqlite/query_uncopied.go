@@ -37,6 +37,13 @@ func (a *asking) readUncopied(ctx context.Context, rows *taskrows.Rows) error {
 	u, plan := &rows.Uncopied, backupplan.Read(a.s.dir, m.system)
 	u.Automatic, u.Problem, u.Damaged = plan.Folder != "", plan.Problem, plan.Problem != "" && plan.IsDamaged()
 	u.Recovery = a.s.Recovery()
+	if u.Automatic && u.Recovery.Path == "" && a.me.Roles.Has(marketplace.RoleRegistrar) {
+		kept, err := a.isRecoveryKept(ctx)
+		if err != nil {
+			return err
+		}
+		u.RecoveryUnheardOf = !kept
+	}
 	if err := a.readRestored(ctx, u, plan); err != nil {
 		return err
 	}

@@ -179,19 +179,21 @@ func (s *Store) announceRecoveryKept(ctx context.Context) {
 // IsRecoveryKept reports whether the scheme's recovery file is known to be outside the founder's data folder. Until then,
 // a lost computer could leave nobody able to open an encrypted backup.
 func (s *Store) IsRecoveryKept(ctx context.Context) (bool, error) {
-	if s.Recovery().Path != "" {
+	return get(ctx, s.askEvenIfRemoved, func(a *asking) (bool, error) { return a.isRecoveryKept(ctx) })
+}
+
+func (a *asking) isRecoveryKept(ctx context.Context) (bool, error) {
+	if a.s.Recovery().Path != "" {
 		return false, nil
 	}
-	return get(ctx, s.askEvenIfRemoved, func(a *asking) (bool, error) {
-		for _, d := range a.sys.Devices {
-			if d.Root { // somebody has used it
-				return true, nil
-			}
+	for _, d := range a.sys.Devices {
+		if d.Root { // somebody has used it
+			return true, nil
 		}
-		saved, err := s.statements(ctx, a.querier, marketplace.DetailsSaved{}.Kind())
-		return slices.ContainsFunc(saved, func(st marketplace.Statement) bool {
-			f, ok := st.Fact.(*marketplace.DetailsSaved)
-			return ok && accesslog.File(f.File) == accesslog.RecoveryFile
-		}), err
-	})
+	}
+	saved, err := entriesWhere(ctx, a.querier, "id IN (SELECT entry FROM statement WHERE kind = ?)", marketplace.DetailsSaved{}.Kind())
+	return slices.ContainsFunc(saved, func(e storedEntry) bool {
+		f, ok := factIn[*marketplace.DetailsSaved](e)
+		return ok && accesslog.File(f.File) == accesslog.RecoveryFile
+	}), err
 }

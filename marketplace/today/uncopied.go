@@ -5,6 +5,7 @@ import (
 
 	"settle.example/settle/internal/feature/backupplan"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/accesslog"
 )
 
 const (
@@ -58,6 +59,15 @@ func (r *reader) findBackupTasks() {
 		r.addWorded(task{kind: taskMoveRecovery}, text{
 			title:  "Move the recovery file off this computer",
 			detail: sentences(u.Recovery.Risk(), "Move it to a USB stick, or print it."),
+		})
+	}
+	if u.RecoveryUnheardOf { // the founder may have left, or never upgraded
+		r.addWorded(task{kind: taskMoveRecovery}, text{
+			title: "Check that the recovery file is somewhere safe",
+			detail: "It may still be on the computer where " + r.ownerName(r.sys.Founded.Device) + " set up Settle. " +
+				"No backup opens on another computer without it, so you could lose any work that has not been shared. " +
+				"Ask them to move or print it, or find it yourself.",
+			ways: []marketplace.Way{{Label: "I have seen it in a safe place", Do: accesslog.Export{File: accesslog.RecoveryFile}}},
 		})
 	}
 	for _, key := range u.OldKeys {

@@ -65,3 +65,21 @@ func TestBackupsOnThisComputerDoNotEndTheReminder(t *testing.T) {
 	l.use()
 	expect.Contains(t, l.taskAfter(7), "away from this computer")
 }
+
+func TestAnotherRegistrarIsAskedUntilTheRecoveryFileIsKnownToBeSafe(t *testing.T) {
+	founder := newLaptop(t)
+	next := founder.colleague(m.RoleLead | m.RoleRegistrar)
+	founder.World.Do(next.Computer, m.RevokeDevice{Device: founder.Store.Device(), Reason: m.ReasonLeft})
+	next.backUpUnencrypted()
+	tasks := func() []m.Task {
+		next.after(0)
+		a, err := next.Agenda(t.Context(), today.Query{Kind: "move_recovery_file", Limit: 1})
+		expect.NoError(t, err)
+		return a.Tasks
+	}
+	expect.Len(t, tasks(), 1)
+	expect.Len(t, next.plan().Unencrypted(), 1)
+	next.World.Do(next.Computer, tasks()[0].Ways()[0].Do)
+	expect.Len(t, tasks(), 0)
+	expect.Len(t, next.plan().Unencrypted(), 0)
+}

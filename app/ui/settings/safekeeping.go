@@ -79,7 +79,9 @@ func (s *safekeeping) recoveryCard() fyne.CanvasObject {
 		xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Keep it locked here for now", func() {
 			s.change(s.machine.KeepRecoveryLocked, func() {
 				s.desk.Toast("The recovery file is locked. Home will remind you to move or print it.", nil)
-				s.leave()
+				if s.plan.Folder != "" || !s.settingUp {
+					s.leave()
+				}
 			})
 		})))
 	s.card = xwidget.Stack(xwidget.NewTitledCard("The recovery file",

@@ -14,7 +14,8 @@ type Uncopied struct {
 	Problem   string              // with automatic backups
 	Damaged   bool                // the latest of those has damaged records
 
-	Recovery backupplan.Recovery
+	Recovery          backupplan.Recovery
+	RecoveryUnheardOf bool // for a registrar with backups: it may still be on the founder's computer
 
 	Automatic  bool                   // backups are on
 	NotResumed bool                   // a backup was recently restored on this new computer, and they have never been on here

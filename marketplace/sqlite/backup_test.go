@@ -57,9 +57,9 @@ func TestAnAlteredBackupIsRefused(t *testing.T) {
 
 func TestBackingUpAndRestoringBothReportDamagedRecords(t *testing.T) {
 	for name, damage := range map[string]string{
-		"a change":    "UPDATE entry SET body = CAST(body || 'x' AS BLOB) WHERE id = (SELECT max(id) - 1 FROM entry)",
-		"an address":  "UPDATE part SET bytes = CAST(bytes || 'x' AS BLOB) WHERE entry = (SELECT max(entry) FROM part WHERE bytes IS NOT NULL)",
-		"a title":     "UPDATE text SET value = value || 'x'",
+		"a change":   "UPDATE entry SET body = CAST(body || 'x' AS BLOB) WHERE id = (SELECT max(id) - 1 FROM entry)",
+		"an address": "UPDATE part SET bytes = CAST(bytes || 'x' AS BLOB) WHERE entry = (SELECT max(entry) FROM part WHERE bytes IS NOT NULL)",
+		"a title":    "UPDATE text SET value = value || 'x'",
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir, _, _, c := backedUp(t)

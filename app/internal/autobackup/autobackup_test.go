@@ -1,13 +1,14 @@
 package autobackup
 
 import (
+	"bytes"
 	"context"
-	"database/sql"
 	"errors"
 	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"syscall"
 	"testing"
 	"testing/synctest"
@@ -265,12 +266,14 @@ func TestBackupsBesideTheRecoveryFileAreMadeWithAWarning(t *testing.T) {
 	}
 }
 
-// sql runs a statement on the data file, behind the store's back.
-func (l *laptop) sql(statement string, args ...any) {
-	db, err := sql.Open("sqlite3", filepath.Join(l.Dir(), "settle.db"))
-	expect.NoError(l.T, err)
-	_, err = db.ExecContext(l.T.Context(), statement, args...)
-	expect.NoError(l.T, errors.Join(err, db.Close()))
+// whileClosed passes the data file to f, then starts Settle again.
+func (l *laptop) whileClosed(f func(path string, data []byte) error) {
+	expect.NoError(l.T, l.Close())
+	l.Online = slices.DeleteFunc(l.Online, func(c *storetest.Computer) bool { return c == l.Computer })
+	path := filepath.Join(l.Dir(), "settle.db")
+	data, err := os.ReadFile(path)
+	expect.NoError(l.T, errors.Join(err, f(path, data)))
+	l.Computer = l.Add(sqlite.Open(l.T.Context(), l.Dir(), l.Options()))
 }
 
 // backUpUnencrypted leaves 3 days' backups, and their plan, as 0.12.0 did.
@@ -279,7 +282,7 @@ func (l *laptop) backUpUnencrypted() (files []string) {
 	expect.NoError(l.T, os.Mkdir(folder, 0o700))
 	for i := range 3 {
 		files = append(files, filepath.Join(folder, fmt.Sprintf("settle-backup-2026-01-0%d-0900-00000000-AAAAAA.db", i+1)))
-		l.sql("VACUUM INTO ?", files[i])
+		l.whileClosed(func(_ string, data []byte) error { return os.WriteFile(files[i], data, 0o600) })
 	}
 	digest, err := l.Digest(l.T.Context())
 	expect.NoError(l.T, err)
@@ -316,9 +319,7 @@ func TestTheLastUnencryptedBackupStaysUntilTheRecoveryFileIsKept(t *testing.T) {
 func TestARecoveryFileThatWasMovedByHandCountsAsKept(t *testing.T) {
 	l := newLaptop(t)
 	l.backUpUnencrypted()
-	expect.NoError(t, errors.Join(os.Remove(l.Recovery().Path), l.Close()))
-	l.Online = nil
-	l.Computer = l.Add(sqlite.Open(t.Context(), l.Dir(), l.Options()))
+	l.whileClosed(func(string, []byte) error { return os.Remove(l.Recovery().Path) })
 	l.after(0)
 	expect.Len(t, l.plan().Unencrypted(), 0)
 	expect.Len(t, l.files(), 1)
@@ -341,7 +342,10 @@ func TestDamagedRecordsNeverReplaceASoundBackup(t *testing.T) {
 	}
 	sound := l.files()
 	l.keepRecovery(false)
-	l.sql("UPDATE entry SET hash = zeroblob(32) WHERE id = (SELECT min(id) + 5 FROM entry)")
+	l.whileClosed(func(path string, data []byte) error {
+		name := []byte(markettest.Founding(m.DateOf(l.Now)).System)
+		return os.WriteFile(path, bytes.ReplaceAll(data, name, bytes.ToUpper(name)), 0o600)
+	})
 	for range backupplan.Keep + 1 {
 		l.work()
 		expect.Contains(t, l.after(day), "damaged")

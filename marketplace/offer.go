@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"reflect"
 	"strings"
+
+	"settle.example/settle/internal/reach"
 )
 
 // OfferLasts is how long an offer counts as confirmed. After that, its volunteer is asked last.
@@ -265,10 +267,14 @@ func mayChangeOffer(v View, id ID) (*Offer, error) {
 	return o, nil
 }
 
+// offerText leaves out contact details, because every member can read it. An address stays, as it may be a place to meet.
 func offerText(kind OfferKind, title, note string) (map[Field]string, error) {
 	text, err := tidyAll(fieldText{"title", title, MaxName, FieldTitle}, fieldText{"note", note, MaxProse, FieldOffers})
 	if err != nil {
 		return nil, err
+	}
+	for field, typed := range text {
+		text[field] = reach.Hide(typed)
 	}
 	if text[FieldTitle] == "" {
 		text[FieldTitle] = kind.Label()

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/lazy/regexp"
+	"settle.example/settle/internal/reach"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/written"
 )
@@ -144,6 +145,10 @@ func (r *offerReader) offer() marketplace.ImportOffer {
 		if !marketplace.IsConfidentialHelp(title) {
 			title = strings.TrimSuffix(kind+": "+title, ": ")
 		}
+	}
+	if typed := title + "\n" + note; reach.Hide(typed) != typed { // here too, so that a row is compared with what was saved
+		title, note = reach.Hide(title), reach.Hide(note)
+		r.warn("Settle has left phone numbers and email addresses out of this offer, because every member can read it.")
 	}
 	awaited, waits := r.o.awaited[r.who(volunteer, org)]
 	if waits {

@@ -20,7 +20,7 @@ func (c *checker) offering(drafts []marketplace.Draft) error {
 		text := d.Private.Text
 		if _, found := giveaway.Hide(text[marketplace.FieldTitle]+"\n"+text[marketplace.FieldOffers], true); found != nil {
 			c.add(Read, "The offer includes “"+strings.Join(found, "” and “")+"”. Every member can read an offer, "+
-				"so it should not give a home address or contact details. A public meeting place is fine.")
+				"so it should not give a home address or a door code. A public meeting place is fine.")
 		}
 	}
 	return nil

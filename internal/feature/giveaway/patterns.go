@@ -5,10 +5,11 @@ import (
 	"unicode"
 
 	"settle.example/settle/internal/lazy/regexp"
+	"settle.example/settle/internal/reach"
 )
 
 // Removed replaces each detail.
-const Removed = "[removed]"
+const Removed = reach.Removed
 
 const (
 	roads = `road|rd|street|avenue|ave|lane|crescent|mews|grove`
@@ -30,8 +31,8 @@ type pattern struct {
 }
 
 var patterns = []pattern{
-	{may: wordHas("@"), is: regexp.MustCompile(`^[\pL\w.+'’-]+@[\pL\w.-]+\.\w+`)},
-	{may: startsWith("+(0"), is: regexp.MustCompile(`^(\+\d([\p{Zs}().-]{0,2}\d){9,13}|\(?(0044 ?|0)[1-37]\d([\p{Zs}().-]{0,2}\d){8})\b`)},
+	{may: wordHas("@"), is: regexp.MustCompile(`^` + reach.EmailPattern)},
+	{may: startsWith("+(04"), is: regexp.MustCompile(`^` + reach.PhonePattern)},
 	{may: notANumber, is: regexp.MustCompile(`(?i)^[a-z]{1,2}\d[a-z\d]? ?\d[abd-hjlnp-uw-z]{2}\b`)},
 	{may: wordHas(","), is: regexp.MustCompile(`^\d{2}\.\d{3,}, ?-?\d\.\d{3,}`)},
 	{may: wordHas("."), is: regexp.MustCompile(`(?i)^(///\w+\.\w+\.\w+|[\w:/.]{0,20}(maps\.\w|(goo\.gl|google[a-z.]+)/maps|w3w\.co|what3words\.com)\S+)`)},

@@ -50,6 +50,11 @@ func (c ProposeChange) Decide(v View) ([]Draft, error) {
 	if err := c.check(v, r, b, now); err != nil {
 		return nil, err
 	}
+	for _, added := range c.Dates.Without(b.Dates) {
+		if err := r.refuseUntold(v, added, nil); err != nil {
+			return nil, err
+		}
+	}
 	switch {
 	case b.Corrected.plainWeek == 0:
 	case c.Week == week:

@@ -59,6 +59,8 @@ type RequestBooking struct {
 	PastWeek Pence // the rent of past nights, as in [NoteStay]
 
 	ShortNotice bool // the host has agreed to less notice than the listing asks for
+
+	Told RecordNotices // the call in which the host has just heard that the last guest left early
 }
 
 // Decide implements [Command].
@@ -67,7 +69,11 @@ func (c RequestBooking) Decide(v View) ([]Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	return withTerms(v, drafts, c.Instead)
+	told, err := c.Told.Decide(v)
+	if err != nil {
+		return nil, err
+	}
+	return withTerms(v, append(drafts, told...), c.Instead)
 }
 
 // decide leaves it to the caller to add the guests' terms.
@@ -89,7 +95,7 @@ func (c RequestBooking) decide(v View, waived fit.Findings) ([]Draft, error) {
 	}
 	var drafts []Draft
 	if ahead.Nights() > 0 { // the request goes first, because callers use the first id
-		c.Dates, p.waived = ahead, waived|fit.Waivable.If(over.Nights() > 0)
+		c.Dates, p.waived = ahead, waived|(fit.Waivable|fit.Untold).If(over.Nights() > 0)
 		if err := p.checkRequest(v, r, c); err != nil {
 			return nil, err
 		}
@@ -280,11 +286,16 @@ func (p *party) checkRequest(v View, r *Room, c RequestBooking) error {
 	if old := p.joins(r, c); old != nil {
 		placement.booking, asked = old.ID, fit.Joining
 	}
-	if err := placement.refuse(v, asked); err != nil {
+	if err := placement.refuse(v, asked&^fit.Untold); err != nil {
 		if refusal, ok := errors.AsType[*Error](err); ok && refusal.Code == NotFree {
 			return p.offerFreeBed(v, r, c.Dates, refusal)
 		}
 		return err
+	}
+	if asked.Has(fit.Untold) {
+		if err := r.refuseUntold(v, c.Dates, c.Told); err != nil {
+			return err
+		}
 	}
 	return p.checkPeople(v, r, c, now)
 }

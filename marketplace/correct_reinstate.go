@@ -79,7 +79,7 @@ func (x *correcting) requestAgain(v View, r *Room, old *Booking, nights Range) (
 	} else if !isRefusal(err) {
 		return nil, err
 	}
-	waived := fit.Waivable
+	waived := fit.Waivable | fit.Untold
 	if !old.AcceptedAt.IsZero() {
 		waived |= fit.TooLong | fit.NotLive.If(r.State == RoomPaused || r.State == RoomLive)
 	}

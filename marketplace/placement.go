@@ -66,8 +66,9 @@ type Placement struct {
 	AwayUntil   Date    // the latest [Room.HostAwayUntil] of the host's rooms
 	DaysAway    []Range // see [DaysAwayOf]
 	MaybeTaken  []Range // see [Room.MayShareBedWith]
-	LodgerLimit int     // of the home; zero for none
-	Lodgers     int     // the most that the home already has on one of the nights
+	Untold      []UntoldNights
+	LodgerLimit int // of the home; zero for none
+	Lodgers     int // the most that the home already has on one of the nights
 
 	booking ID   // the party's own, whose nights do not count against it
 	sent    []ID // the requests of the call that is asking
@@ -115,6 +116,7 @@ func (p *Placement) checkHost() fit.Findings {
 		fit.HostAway.If(p.Nights.From < p.AwayUntil) |
 		fit.DaysAway.If(p.awayOnFirstNight() != Range{}) |
 		fit.MaybeSameBed.If(slices.ContainsFunc(p.MaybeTaken, p.Nights.Overlaps)) |
+		fit.Untold.If(p.Reveals() != nil) |
 		fit.WomenOnly.If(p.Party.mayHaveMen && f.Features.ExcludesMen()) |
 		fit.HasPets.If(p.Party.Needs&NeedNoPets != 0 && p.Household.Pets != "") |
 		fit.SharedBathroom.If(p.Party.Needs&NeedOwnBathroom != 0 && f.Bathroom == BathroomShared)

@@ -83,6 +83,9 @@ func (p *Placement) read(v View, asked fit.Findings) (err error) {
 	if err == nil && asked.Has(fit.MaybeSameBed) {
 		p.MaybeTaken, err = p.Room.maybeTaken(v)
 	}
+	if err == nil && asked.Has(fit.Untold) {
+		p.Untold, err = p.Room.untold(v)
+	}
 	if err == nil && asked.Has(fit.SameBed) {
 		err = p.readTwins(v)
 	}
@@ -177,7 +180,7 @@ func (d *RoomDetail) Placement(nights Range, now Instant, guests ...*ArrivalRow)
 	p := &Placement{
 		Room: &d.Room, Party: PartyOf(guests...), Nights: nights, Now: now, Clearance: d.Clearance, Avoided: d.Avoided,
 		AwayUntil: max(d.AwayUntil, d.HostAwayUntil()), LodgerLimit: d.LodgerLimit, MaybeTaken: d.MaybeTaken, Household: d.Household,
-		DaysAway: d.DaysAway,
+		DaysAway: d.DaysAway, Untold: d.Untold,
 	}
 	for _, stay := range d.LodgerStays { // the home is fullest on somebody's first night
 		first, there := max(stay.From, nights.From), 0

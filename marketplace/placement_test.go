@@ -50,6 +50,8 @@ func TestPlacementFindings(t *testing.T) {
 	}{
 		{"tonight", func(p *Placement) { p.Nights.From = today }, 0},
 		{"last night", func(p *Placement) { p.Nights.From = today - 1 }, fit.Past},
+		{"nights that a guest left early", func(p *Placement) { p.Untold = []UntoldNights{{Nights: Range{today, nights.From + 1}}} }, fit.Untold},
+		{"the nights after those", func(p *Placement) { p.Untold = []UntoldNights{{Nights: Range{today, nights.From}}} }, 0},
 		{"stopped", func(p *Placement) { p.Clearance.Stopped = true }, fit.Stopped},
 		{"approval is optional", unapproved(false), fit.Unapproved},
 		{"approval is required", unapproved(true), fit.Unapproved | fit.Barred},

@@ -30,6 +30,8 @@ func (p *Placement) Refusal(found fit.Findings) error {
 	case code == fit.HomeFull:
 		return Errorf(Refused, "This home can only take %s at a time, and %s already booked on some of these nights. "+
 			"Choose other dates or another room.", count(p.LodgerLimit, "lodger"), plural.Count(p.Lodgers, "is", "are")).On("dates")
+	case code == fit.Untold:
+		return errUntold()
 	case code == fit.FamilyTooLarge:
 		return Errorf(Changed, "This room is now too small for the number of people coming. Choose another room.")
 	case code.Has(fit.Requests):
@@ -166,6 +168,7 @@ const TraceWarning = "Someone who must be kept away has Settle or an invitation 
 
 // fixedCautions give no reasons, because other people can see a screen over a shoulder.
 var fixedCautions = map[fit.Findings]string{
+	fit.Untold:         tellHostFirst,
 	fit.Traceable:      TraceWarning,
 	fit.Reported:       "Speak to a coordinator about placing this guest. You can still book a room. Do not mention this to the host.",
 	fit.Avoided:        "Ask a coordinator before you place this guest with this host again.",

@@ -15,7 +15,41 @@ func (s *refusal) changesTrust() *markettest.Device {
 	return lead
 }
 
+// whileUntold decides a command as if the host had not heard that a guest left some nights early.
+type whileUntold struct {
+	m.Command
+	nights m.UntoldNights
+}
+
+func (c whileUntold) Decide(v m.View) ([]m.Draft, error) {
+	return c.Command.Decide(untoldView{v, untoldIndex{m.HelpIndexOf(v), c.nights}})
+}
+
+type untoldView struct {
+	m.View
+	index untoldIndex
+}
+
+func (v untoldView) Unwrap() m.View         { return v.View }
+func (v untoldView) HelpIndex() m.HelpIndex { return v.index }
+
+type untoldIndex struct {
+	m.HelpIndex
+	nights m.UntoldNights
+}
+
+func (x untoldIndex) Untold(*m.Room) ([]m.UntoldNights, error) {
+	return []m.UntoldNights{x.nights}, nil
+}
+
 var moveRefusals = refusals{
+	"Tell the host first": func(s *refusal) {
+		freed := m.UntoldNights{Booking: s.booking, Nights: m.Range{From: s.dates.To, To: s.dates.To + 28}}
+		request := m.RequestBooking{Room: s.room, Arrivals: []m.ID{s.other}, Dates: freed.Nights}
+		s.no(s.lead, whileUntold{request, freed})
+		request.Told = m.RecordNotices{{Key: m.NoticeKey{Person: s.host.Person, Kind: "left_early", About: s.booking}, Outcome: m.NoticePhoned}}
+		s.may(s.lead, whileUntold{request, freed})
+	},
 	"calendar has not been updated yet": func(s *refusal) {
 		s.host.Offline()
 		s.do(s.lead, m.CancelBooking{Booking: s.booking, Side: m.SideGuest})

@@ -210,6 +210,7 @@ type RoomDetail struct {
 	AwayUntil   Date
 	LodgerStays []Range // of each guest in any room of the home
 	MaybeTaken  []Range // see [Room.MayShareBedWith]
+	Untold      []UntoldNights
 }
 
 // Cautions returns what the host must know because of what the listing says.

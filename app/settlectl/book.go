@@ -6,7 +6,9 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/feature/news"
 	"settle.example/settle/internal/feature/ownroom"
+	"settle.example/settle/internal/feature/phonecall"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/sqlite"
@@ -116,6 +118,7 @@ type bookRequestCmd struct {
 	Draft   bool             `help:"Save the request as a draft. Send it later with settlectl book send."`
 	Instead string           `placeholder:"BOOKING" help:"The ID of the booking that this request replaces."`
 	OwnRoom bool             `help:"Accept and confirm the booking too. The room must belong to the guest’s trust."`
+	Told    bool             `help:"Record that you have told the host that the last guest left these nights early. Check first that it is safe."`
 
 	Rent marketplace.Pence `placeholder:"AMOUNT" help:"The weekly rent of nights in the past, such as £95. Default: the rent that was listed on the first night."`
 }
@@ -146,6 +149,9 @@ func (c *bookRequestCmd) Run(e *env) error {
 		if err := e.confirmTraceable(s, request.Arrivals); err != nil {
 			return err
 		}
+		if request.Told, err = c.tellHost(e, s, request); err != nil {
+			return err
+		}
 		var command marketplace.Command = request
 		if c.Draft {
 			command = marketplace.DraftBooking{Room: room, Arrivals: request.Arrivals, Dates: request.Dates, Note: c.Note}
@@ -173,6 +179,20 @@ func (c *bookRequestCmd) Run(e *env) error {
 		}
 		return e.printBookingState(s, receipt.Began[0], mail)
 	})
+}
+
+// tellHost prints the news that has to come before a request, and returns its record if the user has given it.
+func (c *bookRequestCmd) tellHost(e *env, s *sqlite.Store, request marketplace.RequestBooking) (marketplace.RecordNotices, error) {
+	first, err := phonecall.DepartureBefore(e.ctx, s, request)
+	if err != nil || first.Told == nil || c.Draft {
+		return nil, err
+	}
+	if !c.Told {
+		e.say("%s\n%s\nOnce you have told the host, run this command again with --told.", news.CheckSafe, first.Say)
+		return nil, nil
+	}
+	e.say("%s", first.Say)
+	return first.Told, nil
 }
 
 func (e *env) printOwnBooking(s *sqlite.Store, id marketplace.ID) error {

@@ -3,7 +3,7 @@ package fit
 // What each action asks about. Each is written as what it leaves out, so that a new code applies by default.
 const (
 	// agreedTerms are the listing's rules for new requests. A host who has accepted has already decided on them.
-	agreedTerms = Past | Terms | NotLive | OverCap
+	agreedTerms = Past | Terms | NotLive | OverCap | Untold
 
 	// Accepting is a host's answer. They must not learn of a stop, and the calendar's keeper checks its own nights.
 	Accepting = Refuse &^ (agreedTerms | Stopped | HostLeft | Taken | NoGap)

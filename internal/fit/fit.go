@@ -28,6 +28,7 @@ const (
 	Reopening                         // a booking that was ended by mistake is waiting for the nights
 	HomeTooSmall                      // the party alone is over the lodger limit
 	HomeFull                          // with the guests of its other rooms
+	Untold                            // a guest left these nights early, and the host has not been told
 
 	Traceable // someone who is kept from a guest could find any booking of hers on their own computer
 	Reported  // a safety incident about a guest is open; only a warning, because the report may be a reprisal
@@ -85,7 +86,7 @@ const (
 // The levels. Each code has exactly one.
 const (
 	// Refuse means that nobody can request the room.
-	Refuse = Past | Stopped | Listing | Terms | Calendar | Lodgers
+	Refuse = Past | Stopped | Listing | Terms | Calendar | Lodgers | Untold
 	// NeverSuggest means that Settle does not propose or request the room, but a lead can after a warning.
 	NeverSuggest = Barred | Avoided | TurnedDown | JustDeclined | HostAway | MaybeSameBed | Mismatch | Requests
 	// Warn means that the room can be suggested, with something to check.

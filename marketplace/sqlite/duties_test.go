@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"settle.example/settle/internal/feature/phonecall"
 	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
@@ -85,6 +86,7 @@ func TestNobodyElseGetsTheNightsThatAnUndoingWaitsFor(t *testing.T) {
 
 	w.do(w.lead, m.MarkLeft{Booking: w.booking})
 	expect.Equal(t, offered(), []bool{true, true})
+	w.do(w.lead, sure(phonecall.Open(ctx, w.lead, w.booking)).Told(m.InstantOf(w.c.now)))
 	second := w.do(w.lead, request(other))
 	evenAll(t, w.lead, w.first, w.next)
 	w.do(w.lead, m.UndoDeparture{Booking: w.booking})

@@ -88,6 +88,7 @@ type wholeIndex interface {
 	safetyrows.Snapshot
 	storeparts.Absences[marketplace.Room, marketplace.Date]
 	storeparts.Beds[marketplace.ID, marketplace.PlannedBed]
+	storeparts.Departures[marketplace.Room, marketplace.UntoldNights]
 	storeparts.Doubts[marketplace.ID, marketplace.Range]
 	storeparts.Keepers[marketplace.DeviceID, marketplace.KeeperRow]
 	storeparts.Links[marketplace.ID, marketplace.Entry]

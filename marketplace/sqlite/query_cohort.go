@@ -167,6 +167,9 @@ func (a *asking) fillVacancies(ctx context.Context, m *cohort.Market) error {
 			Room: r, Free: r.Vacancies(a.sys, a.now), OverLocalCap: overCap[id], AwayUntil: away[id],
 			Unapproved: clearance.Unapproved, Avoided: slices.Concat(avoided[r.HostPerson()], avoided[id]),
 		}
+		if room.Free, err = a.withoutUntold(ctx, r, room.Free); err != nil {
+			return err
+		}
 		if clearance.Barred() && !clearance.Stopped {
 			m.Unapproved = append(m.Unapproved, room)
 		}

@@ -52,7 +52,7 @@ func (f *finder) readBackground(ctx context.Context) (err error) {
 		return err
 	}
 	v := trialView{ctx, f.asking}
-	var rooms, requested, declined []marketplace.ID
+	var rooms, requested, declined, vacated []marketplace.ID
 	if len(f.search.For) > 0 {
 		if f.party, err = marketplace.ReadParty(v, f.search.For); err != nil {
 			return err
@@ -75,8 +75,12 @@ func (f *finder) readBackground(ctx context.Context) (err error) {
 		declined, err = f.ids(ctx, `SELECT r.id FROM booking b CROSS JOIN room r ON r.room = b.room
 			WHERE b.state = {booking: declined} AND b.starts < ? AND b.ends > ?`, f.search.Dates.To, f.search.Dates.From)
 	}
+	if err == nil {
+		vacated, err = f.ids(ctx, `SELECT r.id FROM booking b CROSS JOIN room r ON r.room = b.room
+			WHERE b.news_at > 0 AND b.left_on BETWEEN 1 AND b.ends - 1 AND b.ends > ?`, f.search.Dates.From)
+	}
 	f.history = map[marketplace.ID]bool{}
-	for _, id := range slices.Concat(rooms, requested, declined) {
+	for _, id := range slices.Concat(rooms, requested, declined, vacated) {
 		f.history[id] = true
 	}
 	return err
@@ -157,7 +161,7 @@ func (f *finder) addHits(ctx context.Context, batch []candidate) error {
 	})
 	for i := 0; i < len(hits) && err == nil; i++ {
 		h := &hits[i]
-		if err = f.check(ctx, h, places[i], commutes[i]); err != nil || f.search.Suggest && h.Findings.Has(fit.NeverSuggest) {
+		if err = f.check(ctx, h, places[i], commutes[i]); err != nil || f.search.Suggest && h.Findings.Has(fit.NeverSuggest|fit.Untold) {
 			continue
 		}
 		h.HostName, err = f.person(ctx, places[i].Host)
@@ -200,7 +204,12 @@ func (f *finder) check(ctx context.Context, h *marketplace.RoomHit, row safetyro
 			return err
 		}
 	}
-	h.Findings = p.Check((fit.NeverSuggest | fit.Warn) &^ fit.Requests.If(!f.search.Suggest))
+	if f.search.Suggest || row.Host != f.me.Person { // a host can be a lead, and must not see why
+		if p.Untold, err = (helpIndex{ctx, f.asking}).Untold(p.Room); err != nil {
+			return err
+		}
+	}
+	h.Findings = p.Check((fit.Untold | fit.NeverSuggest | fit.Warn) &^ fit.Requests.If(!f.search.Suggest))
 	h.HostAway, h.Trip = h.Findings.Has(fit.HostAway), p.Trip()
 	if len(f.search.For) == 0 { // browsing decrypts no incidents, and the room's page gives its warnings
 		return nil
@@ -236,6 +245,11 @@ func (a *asking) fillBackground(ctx context.Context, d *marketplace.RoomDetail) 
 	d.Avoided = slices.Concat(avoided[d.HostPerson()], avoided[d.ID])
 	if d.MaybeTaken, err = (helpIndex{ctx, a}).MaybeTaken(d.ID, d.HostPerson()); err != nil {
 		return err
+	}
+	if d.HostPerson() != a.me.Person {
+		if d.Untold, err = (helpIndex{ctx, a}).Untold(&d.Room); err != nil {
+			return err
+		}
 	}
 	if d.AwayUntil, err = (helpIndex{ctx, a}).HostAwayUntil(&d.Room); err != nil || d.LodgerLimit == 0 {
 		return err

@@ -85,6 +85,51 @@ func (a *asking) untoldDeparture(ctx context.Context, booking marketplace.ID) (n
 	return found[0].Departure, nil
 }
 
+// Untold reads less than untoldDeparture, because searches for a bed ask it, and notices depend on those. Its answer
+// does not depend on the user's trust.
+func (x helpIndex) Untold(r *marketplace.Room) (all []marketplace.UntoldNights, _ error) {
+	for _, b := range r.Bookings {
+		if b.Dates.To <= x.a.today || b.LeftOn.IsZero() && len(b.GuestsLeft) == 0 {
+			continue
+		}
+		if _, until := b.Reopening(); x.a.now <= until { // the guest is still there
+			continue
+		}
+		g := notice.Agreement{ID: b.ID, Room: r.ID}
+		_, err := one(x.ctx, x.a, `SELECT ifnull(b.host, b.owner), max(b.asked_at, b.accepted_at, b.confirmed_at, b.ended_at),
+			`+earlyDeparture+`, NOT `+endedEarly+` FROM booking b WHERE b.id = ?`,
+			[]any{b.ID}, &g.Person, &g.Since, &g.Departure.On, &g.Departure.Sharer)
+		if err != nil {
+			return nil, err
+		}
+		g.OfTrust = g.Person.IsZero() && r.Facts.Supply != marketplace.SupplyHome
+		if err := x.a.fillDeparture(x.ctx, &g); err != nil {
+			return nil, err
+		}
+		given, err := x.a.noticesGiven(x.ctx, []marketplace.ID{b.ID})
+		if err != nil {
+			return nil, err
+		}
+		if g.Given = given[b.ID]; g.HasUntoldDeparture() && g.Departure.IsSinceUpgrade() {
+			all = append(all, marketplace.UntoldNights{Booking: b.ID, Nights: marketplace.Range{From: g.Departure.On, To: b.Dates.To}})
+		}
+	}
+	return all, nil
+}
+
+// withoutUntold returns the nights that Settle can propose.
+func (a *asking) withoutUntold(ctx context.Context, r *marketplace.Room, free []marketplace.Range) (rest []marketplace.Range, _ error) {
+	untold, err := helpIndex{ctx, a}.Untold(r)
+	var hidden []marketplace.Range
+	for _, u := range untold {
+		hidden = append(hidden, u.Nights)
+	}
+	for _, nights := range free {
+		rest = append(rest, nights.Without(hidden...)...)
+	}
+	return rest, err
+}
+
 // beforeUntoldDeparture returns what the host's Home keeps showing. It is nil if there is no such departure.
 func (a *asking) beforeUntoldDeparture(ctx context.Context, booking marketplace.ID) (*coming.AsBooked, error) {
 	departure, err := a.untoldDeparture(ctx, booking)

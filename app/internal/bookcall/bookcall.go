@@ -100,13 +100,13 @@ func (s *booking) openBooking() {
 	s.openRequest()
 }
 
-// isByPhone includes a host who uses Settle, if only their yes can waive the room's notice.
+// isByPhone includes a host who uses Settle, if a request cannot be sent before a call.
 func (s *booking) isByPhone() bool {
 	me := s.desk.Me().Person
 	if s.isOwnRoom() || !phonecall.MayAnswer(s.host, me) {
 		return false
 	}
-	return phonecall.IsUsual(s.host, me) || s.isShortNotice(s.stay.Dates)
+	return phonecall.IsUsual(s.host, me) || s.finds(fit.TooSoon|fit.Untold, s.stay.Dates)
 }
 
 // PhonesHost reports whether a room is usually booked in a call. It must not be called on the UI goroutine.
@@ -130,9 +130,9 @@ func readHost(ctx context.Context, data any, room *marketplace.Room) (host *noti
 	return host, err
 }
 
-func (s *booking) isShortNotice(nights marketplace.Range) bool {
+func (s *booking) finds(codes fit.Findings, nights marketplace.Range) bool {
 	placement := s.d.Placement(nights, marketplace.InstantOf(s.desk.Now()))
-	return nights.Valid() && placement.Check(fit.TooSoon) != 0
+	return nights.Valid() && placement.Check(codes) != 0
 }
 
 func (s *booking) usualNotice() string {

@@ -308,3 +308,25 @@ func TestAGuestWhoCouldBeTracedGetsABedWithoutARequest(t *testing.T) {
 	o.wants("Record a bed arranged elsewhere")
 	expect.Len(t, o.desk.Done, 0)
 }
+
+func TestOneCallTellsTheHostThatAGuestLeftAndBooksHerNights(t *testing.T) {
+	for label, isTold := range map[string]bool{bookcall.SaidYes: true, bookcall.SaidNo: true, bookcall.NoAnswer: false} {
+		o := newOffice(t)
+		first := o.Do(o.helen, m.BookByPhone{Request: o.request()}).Began[0]
+		o.stay.Arrival = o.addGuest("Fay", "Example")
+		o.Now = o.Now.AddDate(0, 0, 13)
+		o.desk.Time = o.Now
+		o.Do(o.helen, m.MarkArrived{Booking: first, On: o.stay.Dates.From})
+		o.stay.Dates.From = m.DateOf(o.Now)
+		o.Do(o.helen, m.MarkLeft{Booking: first, On: o.stay.Dates.From})
+		o.open()
+		o.wants("Tell the host first", "Check that it is safe", "This stay ended on 14 March")
+		uitest.Lacks(t, o.dialog().Content, bookcall.EmailInstead)
+		o.press(label)
+		expect.Equal(t, o.callAbout(first) == nil, isTold, label)
+		expect.Equal(t, o.booking.IsZero(), !isTold, label)
+		if label == bookcall.SaidYes {
+			expect.Equal(t, o.state(o.booking), m.StateConfirmed)
+		}
+	}
+}

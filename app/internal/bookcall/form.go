@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace"
 )
 
@@ -155,5 +156,5 @@ func (f *stayForm) isTraceable() bool {
 
 func (f *stayForm) isShortNotice() bool {
 	c, _ := f.value()
-	return f.s.isShortNotice(c.Dates)
+	return f.s.finds(fit.TooSoon, c.Dates)
 }

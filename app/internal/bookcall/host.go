@@ -2,12 +2,14 @@ package bookcall
 
 import (
 	"context"
+	"slices"
 
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/news"
 	"settle.example/settle/internal/feature/phonecall"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
@@ -20,6 +22,7 @@ type hostCall struct {
 	form     *stayForm
 	question ui.Latest
 	stop     string // why a yes will not confirm the booking
+	first    phonecall.Departure
 
 	subtitle             *xwidget.Text
 	details              *fyne.Container
@@ -69,7 +72,7 @@ func (h *hostCall) readQuestion(then func()) {
 			return
 		}
 		h.script.Objects, h.shown = nil, nil
-		h.stop = q.Stop
+		h.stop, h.first = q.Stop, q.First
 		h.problem.Hide()
 		if err != nil {
 			h.showProblem(err)
@@ -87,6 +90,10 @@ func (h *hostCall) readQuestion(then func()) {
 func (h *hostCall) showTerms(q phonecall.Question) {
 	q.Notice.OnlyRoom = true // the subtitle names it
 	h.showQuestion(&q.Notice, q.Cautions)
+	if q.First.Told != nil {
+		first := xwidget.NewBanner(xwidget.BannerWarning, "Tell the host first", news.CheckSafe+"\n"+q.First.Say)
+		h.script.Objects = slices.Insert(h.script.Objects, 0, fyne.CanvasObject(first))
+	}
 	if h.form.isShortNotice() {
 		h.script.Add(xwidget.NewText(xwidget.Body, h.s.usualNotice()+" Check that they can be ready sooner."))
 	}
@@ -117,7 +124,7 @@ func (h *hostCall) label() {
 		h.yes.SetText(SaidYesHold)
 	}
 	h.askFirst.Hidden = h.stop != ""
-	h.email.Hidden = !canEmail(h.s.host) || h.form.isShortNotice()
+	h.email.Hidden = !canEmail(h.s.host) || h.form.isShortNotice() || h.first.Told != nil
 }
 
 // send saves the command that goes with the form's request.
@@ -136,6 +143,7 @@ func (h *hostCall) send(command func(marketplace.RequestBooking) marketplace.Com
 
 func (h *hostCall) answer(answer marketplace.PhoneAnswer, then func(marketplace.ID)) {
 	h.send(func(r marketplace.RequestBooking) marketplace.Command {
+		r.Told = h.first.Told
 		return marketplace.BookByPhone{Request: &r, Answer: answer}
 	}, then)
 }
@@ -173,7 +181,7 @@ func (h *hostCall) decline() {
 	h.answer(marketplace.PhoneDecline, func(marketplace.ID) { h.declined() })
 }
 
-// missed leaves an ordinary request, unless it could be traced or only the host's yes could allow one.
+// missed leaves an ordinary request, unless it could be traced or the host has to be spoken to first.
 func (h *hostCall) missed() {
 	if h.form.isTraceable() {
 		h.end(leftNoTrace)
@@ -181,6 +189,10 @@ func (h *hostCall) missed() {
 	}
 	if h.form.isShortNotice() {
 		h.end("No request has been saved, because the host has not agreed to less notice. Phone again or choose another room.")
+		return
+	}
+	if h.first.Told != nil {
+		h.end("No request has been saved, because the host has not been told that a guest left. Phone again or choose another room.")
 		return
 	}
 	h.request(h.noAnswer)

@@ -13,6 +13,7 @@ import (
 
 var labels = map[fit.Findings]string{
 	fit.TooSoon:          "Short notice: phone first",
+	fit.Untold:           "Tell the host first",
 	fit.Traceable:        "Booking could be traced",
 	fit.Reported:         "Speak to a coordinator",
 	fit.Avoided:          "Ask a coordinator first",
@@ -59,7 +60,7 @@ func OfHit(h *marketplace.RoomHit) (tags []xwidget.ItemTag) {
 	if h.Warning != "" {
 		warn(warnings.Tag)
 	}
-	const serious = fit.Traceable | fit.Reported | fit.NeverSuggest
+	const serious = fit.Untold | fit.Traceable | fit.Reported | fit.NeverSuggest
 	tags = append(tags, Of(h.Findings&serious)...)
 	if h.Findings.Has(fit.TooSoon) {
 		warn("Asks for " + xwidget.CountOf(h.NoticeDays, "day’s", "days’") + " notice: phone first")

@@ -113,7 +113,7 @@ func addStay(add adder, desk ui.Desk, stay listing.Stay) {
 				return textValue("Not shown")
 			}
 			p := d.Placement(stay.Dates, marketplace.InstantOf(desk.Now()))
-			if d.StateNow == marketplace.RoomLive && !d.Reprice && p.Check(fit.Refuse&^fit.Listing) == 0 {
+			if d.StateNow == marketplace.RoomLive && !d.Reprice && p.Check(fit.Refuse&^(fit.Listing|fit.Untold)) == 0 {
 				return value{text: "Available", tone: look.Success}
 			}
 			return value{text: "Not available", tone: look.Danger}

@@ -89,6 +89,9 @@ func (p *price) showFree(d *marketplace.RoomDetail, dates marketplace.Range, now
 	case fit.TooSoon:
 		p.free.Set(look.Warning, "Phone the host first")
 		trouble += " The host can agree to less notice."
+	case fit.Untold:
+		p.free.Set(look.Warning, "Tell the host first")
+		trouble = placement.Cautions(fit.Untold)[0]
 	case fit.Reopening:
 		p.free.Set(look.Warning, "A booking is waiting to reopen")
 	case fit.Taken:

@@ -2,7 +2,6 @@ package caution
 
 import (
 	"errors"
-	"slices"
 
 	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace"
@@ -42,21 +41,7 @@ func (c *checker) requesting(drafts []marketplace.Draft) error {
 	unsent := &marketplace.Booking{Facts: request.Facts, Dates: request.Facts.Dates}
 	doubts, err := r.CautionsAbout(c, unsent, fit.NeverSuggest|fit.Warn)
 	c.add(Read, doubts...)
-	c.justVacated(r, unsent.Dates)
 	return errors.Join(err, c.requestTerms(drafts), c.bookedInLookalike(r, unsent), c.warnAbout(request.Facts.People, r.ID), c.letting(r, false))
-}
-
-// vacatedDays is how long a host who is away or on shifts may not know that their guest has gone.
-const vacatedDays = 7
-
-// justVacated warns that asking for a guest's nights shows the host that they have left.
-func (c *checker) justVacated(r *marketplace.Room, nights marketplace.Range) {
-	freed := func(b *marketplace.Booking) bool {
-		return b.LeftOn > c.today()-vacatedDays && max(b.LeftOn, nights.From) < b.Dates.To
-	}
-	if r.Facts.Supply == marketplace.SupplyHome && r.HostPerson() != c.Actor().Person && slices.ContainsFunc(r.Bookings, freed) {
-		c.add(Read, "A guest has just left this room early, and this request will show that. Check that it is safe to tell the host.")
-	}
 }
 
 func (c *checker) addingGuest(booking marketplace.ID, drafts []marketplace.Draft) error {

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"strings"
 	"testing"
-	"time"
 
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/feature/giveaway"
@@ -145,8 +144,8 @@ func TestAnOfferWithPrivateDetailsIsQuestioned(t *testing.T) {
 	s := newScene(t, m.RoleHost|m.RoleVolunteer)
 	offer := m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferBuddy, Capacity: 1}, Title: "Tea", Note: "Meet at the station"}
 	expect.Equal(t, read(s.host.View(), offer, caution.Read), "")
-	change := m.ChangeOffer{Offer: s.host.Do(offer).Began[0], Facts: offer.Facts, Note: new("Ring 07700 900123")}
-	expect.Contains(t, read(s.host.View(), change, caution.Read), "“07700 900123”")
+	change := m.ChangeOffer{Offer: s.host.Do(offer).Began[0], Facts: offer.Facts, Note: new("Come to 9 Invented Lane")}
+	expect.Contains(t, read(s.host.View(), change, caution.Read), "“9 Invented Lane”")
 	offer.Title = "Tea at 4 Invented Road"
 	expect.Contains(t, read(s.host.View(), offer, caution.Read), "“4 Invented Road”")
 }
@@ -156,22 +155,4 @@ func TestACoordinatorWhoCannotRedactIsToldWhatTheyCanDo(t *testing.T) {
 	room := s.host.Room(func(c *m.ListRoom) { c.Words.HouseRules = "The alarm is 4821" })
 	_, refusal := caution.Before(s.Founder.View(), giveaway.Remove{Room: room})
 	expect.Contains(t, m.Sentence(refusal), "you can suspend the listing")
-}
-
-func TestARequestCanShowThatAGuestHasJustLeft(t *testing.T) {
-	s := newScene(t, m.RoleHost|m.RoleLead)
-	stay := s.Stay(35, 28)
-	s.lead.Do(s.confirm)
-	s.Advance(38 * 24 * time.Hour)
-	s.lead.Do(m.MarkArrived{Booking: s.confirm.Booking, On: stay.From})
-	s.lead.Do(m.MarkLeft{Booking: s.confirm.Booking, On: s.Today()})
-	next := s.lead.Arrival(func(c *m.RecordArrival) { c.Facts.At = s.Instant() })
-	warns := func(d *markettest.Device, from m.Date) bool {
-		request := m.RequestBooking{Room: s.room, Arrivals: []m.ID{next}, Dates: m.Range{From: from, To: from + 28}}
-		return strings.Contains(read(d.View(), request, caution.Read), "left this room early")
-	}
-	expect.Equal(t, warns(s.lead, stay.To-1), true)
-	expect.Equal(t, warns(s.lead, stay.To) || warns(s.host, stay.To-1), false)
-	s.Advance(7 * 24 * time.Hour)
-	expect.Equal(t, warns(s.lead, stay.To-1), false)
 }

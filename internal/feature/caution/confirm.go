@@ -52,7 +52,6 @@ func (c *checker) bookingAtOnce(drafts []marketplace.Draft) error {
 	}
 	doubts, err := r.CautionsAbout(c, b, fit.NeverSuggest&^(fit.Cautioning|fit.Clearance))
 	c.add(Read, doubts...)
-	c.justVacated(r, b.Dates)
 	if c.isAskedByOthers(r, b, b.Dates) {
 		c.add(Read, "This room has been requested for another guest on some of these nights. If you book it, they will need another room.")
 	}

@@ -17,6 +17,7 @@ type Question struct {
 	Cautions caution.List
 	Stop     string // see [marketplace.PhonePlan]
 	Wait     string // see [Wait]
+	First    Departure
 }
 
 // Wait says that a host's yes will wait for another computer. It is empty if this one holds the nights.
@@ -31,6 +32,10 @@ func Wait(plan marketplace.PhonePlan) string {
 
 // Ask tries a request and its host's yes without saving them. It returns any refusal.
 func Ask(ctx context.Context, from Source, request marketplace.RequestBooking) (q Question, err error) {
+	if q.First, err = DepartureBefore(ctx, from, request); err != nil {
+		return Question{}, err
+	}
+	request.Told = q.First.Told
 	yes := marketplace.BookByPhone{Request: &request}
 	var plan marketplace.PhonePlan
 	err = from.WithView(ctx, func(v marketplace.View) (err error) {

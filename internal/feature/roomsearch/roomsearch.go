@@ -68,12 +68,12 @@ func Sort(hits []marketplace.RoomHit, needs marketplace.Needs) (moved bool) {
 	return true
 }
 
-// tier is lowest for approved hosts. Only an unsuitable room comes after one that needs more notice.
+// tier is lowest for approved hosts. Only an unsuitable room comes after one whose host must be phoned first.
 func tier(found fit.Findings) int {
 	switch {
 	case found.Has(fit.NeverSuggest &^ fit.Barred):
 		return 3
-	case found.Has(fit.TooSoon):
+	case found.Has(fit.TooSoon | fit.Untold):
 		return 2
 	case found.Has(fit.Unapproved):
 		return 1

@@ -35,6 +35,10 @@ type (
 	Erasures[Ref any] interface{ WasErased(Ref) (bool, error) }
 	// Absences says when a room's host is back.
 	Absences[Room, Date any] interface{ HostAwayUntil(*Room) (Date, error) }
+	// Departures finds the nights that a room's host does not know are free.
+	Departures[Room, UntoldNights any] interface {
+		Untold(*Room) ([]UntoldNights, error)
+	}
 	// Doubts finds the nights that may be taken.
 	Doubts[ID, Range any] interface {
 		MaybeTaken(room, host ID) ([]Range, error)

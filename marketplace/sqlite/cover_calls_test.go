@@ -1,6 +1,7 @@
 package sqlite_test
 
 import (
+	"strings"
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
@@ -31,7 +32,7 @@ func (p team) workingDay(n int) {
 	}
 }
 
-func (p team) pastoralContactPhones() {
+func (p team) pastoralContactPhones() *sqlite.Store {
 	pat := invite(p.t, p.founder, p.c, p.t.TempDir(), "Pat Kindly", "RXX", m.RoleVolunteer)
 	evenAll(p.t, p.founder, pat, p.lead)
 	p.pastoral(pat)
@@ -40,6 +41,7 @@ func (p team) pastoralContactPhones() {
 	evenAll(p.t, p.founder, p.lead, pat)
 	p.tick(pat, "checkin_1", m.StepDone, 0)
 	evenAll(p.t, p.founder, pat, p.lead)
+	return pat
 }
 
 func (p team) fleesToAHotel() {
@@ -60,12 +62,42 @@ var coveredCalls = map[string]func(team){
 		p.day(1)
 		expect.Lacks(p.t, p.steps(p.colleague), "arrival pack")
 	},
-	"but not an update": func(p team) {
+	"and an update": func(p team) {
 		p.tick(p.lead, m.StepPack, m.StepDone, 0)
 		p.landsOn(1)
-		p.day(-1)
+		p.day(-7)
 		expect.Contains(p.t, p.steps(p.lead), "Send an update")
-		expect.Lacks(p.t, p.steps(p.colleague), "arrival pack")
+		expect.Lacks(p.t, p.steps(p.colleague), "Send an update")
+		p.day(-1)
+		expect.Contains(p.t, p.steps(p.colleague), "Their lead is Tom Price. Send an update")
+	},
+	"and an update just before she moves to her next room": func(p team) {
+		p.tick(p.lead, m.StepPack, m.StepDone, 0)
+		p.day(5)
+		p.do(p.lead, m.MarkArrived{Booking: p.booking, On: p.dates.From})
+		p.bookNextRoom()
+		p.steps(p.colleague)
+		expect.Equal(p.t, p.tasksOf(p.lead, "send_update"), 1)
+		expect.Equal(p.t, p.tasksOf(p.colleague, "send_update"), 0)
+		p.day(p.dates.Nights() - 1)
+		expect.Equal(p.t, p.tasksOf(p.colleague, "send_update"), 1)
+	},
+	"a home that she reaches after her first call is asked about after the next": func(p team) {
+		pat := p.pastoralContactPhones()
+		p.do(p.lead, m.MarkArrived{Booking: p.booking, On: p.dates.From})
+		p.do(p.lead, safety.Answers{Booking: p.booking, From: m.SideGuest, Safe: m.WishYes})
+		next := p.bookNextRoom()
+		p.day(p.dates.Nights())
+		p.do(p.lead, m.MoveBooking{Booking: p.booking, To: next})
+		expect.Lacks(p.t, p.steps(p.lead), "about their stay")
+		evenAll(p.t, p.founder, pat, p.lead)
+		p.tick(pat, "checkin_28", m.StepDone, 0)
+		evenAll(p.t, p.founder, pat, p.lead)
+		expect.Equal(p.t, strings.Count(p.steps(p.lead), "about their stay"), 1)
+		expect.Lacks(p.t, p.steps(p.lead)+p.steps(p.colleague), askAboutStay)
+		expect.Lacks(p.t, p.steps(p.colleague), "about their stay")
+		p.day(p.dates.Nights() + 6)
+		expect.Contains(p.t, p.steps(p.colleague), "about their stay")
 	},
 	"and the first call after 3 working days": func(p team) {
 		p.workingDay(2)
@@ -76,7 +108,7 @@ var coveredCalls = map[string]func(team){
 	"her lead asks what her pastoral contact could not record": func(p team) {
 		p.pastoralContactPhones()
 		p.day(1)
-		expect.Contains(p.t, p.steps(p.lead), askAboutStay+". Pat Kindly made the first call")
+		expect.Contains(p.t, p.steps(p.lead), askAboutStay+". Pat Kindly called them")
 		expect.Lacks(p.t, p.steps(p.colleague), askAboutStay)
 		p.workingDay(3)
 		expect.Contains(p.t, p.steps(p.colleague), askAboutStay)

@@ -23,16 +23,23 @@ func afterWorkingDays(day marketplace.Date, n int) marketplace.Date {
 	return day
 }
 
-// needsCover reports whether the reader gets a colleague's unsent pack or unmade first call. An update stays with its owner.
+// needsCover reports whether the reader gets a colleague's unsent pack, unsent update or unmade first call.
 func (r *reader) needsCover(j *marketplace.Journey, s *marketplace.PlannedStep) bool {
 	switch {
 	case !j.MayCover || !j.HasStarted(s.Key) || s.Chased.IsZero() || s.Chased > r.today:
 	case s.Key == marketplace.StepPack:
-		return s.Changed == "" && r.fliesSoon(j) && r.now < marketplace.LandedBy(j.Lands)
+		return r.fliesSoon(j) && r.now < marketplace.LandedBy(j.Lands) || j.StayUpdate != "" && r.movesSoon(j)
 	case s.Key == catchup.First:
 		return r.today >= afterWorkingDays(j.Lands.Date(), coverDays) && r.quietOfStep(j, s) == ""
 	}
 	return false
+}
+
+// movesSoon is true from the last working day before the guest moves into a room.
+func (r *reader) movesSoon(j *marketplace.Journey) bool {
+	return slices.ContainsFunc(j.Stays(), func(b marketplace.JourneyBed) bool {
+		return b.ArrivedOn.IsZero() && r.today <= b.Dates.From && b.Dates.From <= afterWorkingDays(r.today, 1)
+	})
 }
 
 // isTheirLead includes whoever stands in for a lead who is missing, or is the guest's host.
@@ -53,21 +60,33 @@ func (r *reader) whoseGuest(j *marketplace.Journey) string {
 // stepAskAboutStay is on no list of steps. Its task ends when the answers are recorded.
 const stepAskAboutStay = "ask_about_stay"
 
-// findUnaskedStays has a lead put the 3 questions that the first call could not.
+// findUnaskedStays has a lead put the 3 questions that a call could not.
 func (r *reader) findUnaskedStays(j *marketplace.Journey) {
-	call := j.Step(catchup.First)
-	if call == nil || !j.Leads || r.today <= j.Lands.Date() && !call.Answered() || j.IsHost(r.me.Person) {
+	if !j.Leads || j.IsHost(r.me.Person) {
 		return
 	}
+	asked := map[marketplace.ID]bool{}
+	for i := range j.Steps {
+		call := &j.Steps[i]
+		isFirst := call.Key == catchup.First && (r.today > j.Lands.Date() || call.Answered())
+		if isFirst || call.IsCheckIn() && call.Status == marketplace.StatusDone {
+			r.askAfterCall(j, call, asked)
+		}
+	}
+}
+
+// askAfterCall adds a task for each stay that is not in asked.
+func (r *reader) askAfterCall(j *marketplace.Journey, call *marketplace.PlannedStep, asked map[marketplace.ID]bool) {
 	for _, stay := range r.unaskedStays(j, call) {
 		since := max(j.Lands.Date(), stay.LeftOn)
 		if stay.LeftOn.IsZero() || call.Answered() && stay.LeftOn > call.On {
 			since = call.On
 		}
 		isMine := r.isTheirLead(j) || j.MayCover && r.today >= afterWorkingDays(since, coverDays)
-		if !isMine || since < r.rows.AskedFrom || r.isOld(max(since, call.On)) || !r.lacksAnswers(j, stay.Booking) {
+		if !isMine || asked[stay.Booking] || since < r.rows.AskedFrom || r.isOld(max(since, call.On)) || !r.lacksAnswers(j, stay.Booking) {
 			continue
 		}
+		asked[stay.Booking] = true
 		r.add(task{
 			kind: marketplace.TaskJourneySteps, about: j.Arrival, arrival: j.Arrival, person: j.Arrival, apart: true,
 			due: startOf(since+2) - 60, owed: r.now, step: &marketplace.PlannedStep{JourneyStep: marketplace.JourneyStep{Key: stepAskAboutStay}},
@@ -111,7 +130,7 @@ func (r *reader) lacksAnswers(j *marketplace.Journey, booking marketplace.ID) bo
 
 func (r *reader) askAboutStayText(j *marketplace.Journey, stay marketplace.JourneyBed, call *marketplace.PlannedStep) text {
 	row := r.BookingRow(stay.Booking)
-	why := r.nameOf(call.By) + " made the first call, but only a lead can record whether they feel safe."
+	why := r.nameOf(call.By) + " called them, but only a lead can record whether they feel safe."
 	if !stay.LeftOn.IsZero() {
 		why = "They left on " + stay.LeftOn.Long() + ", and nobody has recorded whether they felt safe there."
 	}

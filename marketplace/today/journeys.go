@@ -106,8 +106,9 @@ func (r *reader) addStayUpdate(j *marketplace.Journey, due []*marketplace.Planne
 	}
 	r.add(task{kind: taskSendUpdate, about: j.Arrival, arrival: j.Arrival, urgent: r.fliesSoon(j)}, func() text {
 		return text{
-			title: "Tell " + r.ArrivalName(j.Arrival) + " about a change to their stay", detail: pack.Note(j.Today) + "." + r.guestShare(j),
-			ways: []marketplace.Way{j.WayTo(pack.Key), marketplace.SeeJourney(j.Arrival)},
+			title:  "Tell " + r.ArrivalName(j.Arrival) + " about a change to their stay",
+			detail: sentences(r.whoseGuest(j), pack.Note(j.Today)+"."+r.guestShare(j)),
+			ways:   []marketplace.Way{j.WayTo(pack.Key), marketplace.SeeJourney(j.Arrival)},
 		}
 	})
 	return slices.DeleteFunc(due, func(s *marketplace.PlannedStep) bool { return s == pack })

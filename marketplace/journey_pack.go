@@ -26,6 +26,7 @@ func (p *planner) editsSince(tick *StepTicked) string {
 			return h.Pairing == pairing && (h.Noted > sent.Instant() || missed && h.Noted == sent.Instant())
 		})
 	}
+	add(p.log.packBounced(), notDelivered)
 	add(was.Pickup == p.told.Pickup && noted(was.Pickup), "the driver’s phone number has changed")
 	add(was.Buddy == p.told.Buddy && noted(was.Buddy), "the buddy’s details have changed")
 	add(p.anyBed(func(b JourneyBed) bool { return b.RentChanged > sent.Instant() }), "the rent has changed")

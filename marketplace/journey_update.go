@@ -103,6 +103,7 @@ func (p *planner) stayUpdate(tick *StepTicked) string {
 	}
 	add(len(all) == 0 && p.anyBed(leftForAnother), "the bed has changed")
 	add(p.anyBed(func(b JourneyBed) bool { return b.News.Corrected > sent.clock.Instant() }), "the stay has been corrected")
+	add(p.Today > p.landing && p.log.packBounced(), notDelivered)
 	add(p.missedPayer(sent), "who pays has changed")
 	add(p.anyBed(func(b JourneyBed) bool { return b.News.Sharers > sent.clock.Instant() }), "who shares the room and its rent has changed")
 	p.NewBill = p.anyBed(func(b JourneyBed) bool { return isLive(b) && p.billDiffers(b.News.Bill) })

@@ -49,10 +49,18 @@ func (p *Pack) otherChanges() string {
 	return join("; ", all...)
 }
 
-// lastTick returns the clock of the last entry about sending the pack, or zero.
+// lastTick returns the clock of the last entry about sending the pack, or zero. It passes over an update that bounced.
 func (p *Pack) lastTick() marketplace.Clock {
+	bounced := false
 	for _, e := range slices.Backward(p.Facts.History) {
-		if tick, ok := e.Fact.(*marketplace.StepTicked); ok && tick.Step == marketplace.StepPack {
+		tick, ok := e.Fact.(*marketplace.StepTicked)
+		switch {
+		case !ok:
+		case tick.Step == marketplace.StepPackBounced:
+			bounced = true
+		case tick.Step == marketplace.StepPack && bounced:
+			bounced = false
+		case tick.Step == marketplace.StepPack:
 			return e.Clock
 		}
 	}

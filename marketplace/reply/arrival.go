@@ -195,7 +195,7 @@ func reconcileMessages(items []Item) {
 	}
 	for i := range items {
 		switch it := &items[i]; {
-		case it.Outcome != Ready || !it.IsArrival:
+		case it.Outcome != Ready || !it.IsArrival || it.bounced:
 		case seen[it.message]:
 			it.Outcome, it.Reason = Unchanged, "This repeats another message."
 		case it.message.Topic == marketplace.MessageAgreed && wantsMove[it.message.Booking]:

@@ -99,14 +99,14 @@ func (it *Item) Answer() string {
 
 // Status returns the outcome in a word or two: "Accepts" before saving, and "Accepted" afterwards.
 func (it *Item) Status() string {
+	if it.bounced && it.command != nil {
+		return "Not delivered"
+	}
 	if status := map[Outcome]string{Ready: "New task", Saved: "Saved as a task"}[it.Outcome]; it.IsArrival && status != "" {
 		return status
 	}
 	if it.Support != nil && it.Outcome == Saved {
 		return "Added as a colleague"
-	}
-	if it.bounced && it.command != nil {
-		return "Not delivered"
 	}
 	if it.automatic && it.command != nil {
 		return "May be away"

@@ -24,11 +24,11 @@ type Records interface {
 
 // sender is someone whose address or name the user can read.
 type sender struct {
-	name            string
-	person, arrival marketplace.ID
-	helps           bool            // as a host or volunteer
-	several         bool            // arrivals have this address or name
-	notices         []notice.Notice // the current ones
+	name     string
+	person   marketplace.ID
+	arrivals []marketplace.ID // all that have this address or name
+	helps    bool             // as a host or volunteer
+	notices  []notice.Notice  // the current ones
 }
 
 // readSenders lists everyone by address and by name. It is only needed for an email that no reference explains.
@@ -41,8 +41,8 @@ func (p *planner) readSenders() error {
 		for _, key := range []string{strings.ToLower(strings.TrimSpace(address)), nameKey(who.name)} {
 			if was := p.senders[key]; key != "" {
 				p.senders[key] = sender{
-					cmp.Or(was.name, who.name), cmp.Or(was.person, who.person), cmp.Or(was.arrival, who.arrival),
-					was.helps || who.helps, was.several || !was.arrival.IsZero() && !who.arrival.IsZero(), append(was.notices, who.notices...),
+					cmp.Or(was.name, who.name), cmp.Or(was.person, who.person), slices.Concat(was.arrivals, who.arrivals),
+					was.helps || who.helps, append(was.notices, who.notices...),
 				}
 			}
 		}
@@ -54,12 +54,13 @@ func (p *planner) readSenders() error {
 	if records, ok := p.store.(Records); ok && err == nil {
 		arrivals, arrivalsErr := records.Arrivals(p.ctx, marketplace.ArrivalFilter{Closed: true})
 		for _, a := range arrivals {
+			who := sender{name: a.Name, arrivals: []marketplace.ID{a.Arrival}}
 			if !a.JoinedTo.IsZero() {
-				a.Arrival = marketplace.ID{}
+				who.arrivals = nil
 			} else if !a.Closed {
 				p.open = append(p.open, openRecord{id: a.Arrival, name: a.Name, email: a.Personal.Email, isArrival: true})
 			}
-			add(a.Personal.Email, sender{name: a.Name, arrival: a.Arrival})
+			add(a.Personal.Email, who)
 		}
 		rooms, roomsErr := records.Rooms(p.ctx, marketplace.RoomFilter{})
 		for _, r := range rooms {
@@ -108,8 +109,8 @@ func (p *planner) unasked(m Message, s subject, hasReference bool) (Item, error)
 	it, err := newItem(m, ToDecide, ""), p.readSenders()
 	switch who, known := p.senderOf(&m); {
 	case err != nil:
-	case !who.arrival.IsZero() && !who.several:
-		return p.aboutGuest(m, s, replylink.GuestLink{Topic: marketplace.MessageOther}, who.arrival)
+	case len(who.arrivals) == 1:
+		return p.aboutGuest(m, s, replylink.GuestLink{Topic: marketplace.MessageOther}, who.arrivals[0])
 	case hasReference:
 		it.Reason = unknownReference
 	case known:
@@ -137,26 +138,6 @@ func (m *Message) hasNews(s subject, name string) bool {
 	}
 	r := read(own, "", name)
 	return r.answer == saysNo || r.isNews(s, saysNothing, m.unseen)
-}
-
-// bounces lists a delivery report for each known person who it names, unless it is already listed under a request.
-func (p *planner) bounces(m Message, items []Item) ([]Item, error) {
-	listed, err := items != nil, p.readSenders()
-	for _, who := range p.mentioned(cmp.Or(strings.TrimSpace(m.failed), m.Body)) {
-		it := newItem(m, ToDecide, undelivered("An email", who.name))
-		if p.untell(&it, who) {
-			items = append(slices.DeleteFunc(items, func(other Item) bool {
-				return other.question != nil && other.question.person == who.person && other.Request == nil
-			}), it)
-		} else if !listed {
-			it.About, it.IsArrival = who.arrival, !who.arrival.IsZero()
-			items = append(items, it)
-		}
-	}
-	if items == nil { // a copied row does not name the address
-		items = []Item{newItem(m, ToDecide, "An email has not been delivered. Open this report to check who it was for.")}
-	}
-	return items, err
 }
 
 const isAutomatic = "This is an automatic email, such as an out-of-office reply."

@@ -165,6 +165,7 @@ func (d *document) topicText(key string) {
 	} else if t.atHome != "" {
 		t.text = d.ifHosted(t.text, t.atHome)
 	}
+	t.text = strings.ReplaceAll(t.text, whoToAsk, d.rolesToAsk()[0])
 	paragraphs := d.written(key)
 	if paragraphs == nil {
 		d.say(t.advice(d.Journey.Today))
@@ -235,7 +236,7 @@ func (d *document) people() {
 		d.heading = role.Label()
 		about := askAbout[role]
 		if role == marketplace.TeamLead {
-			m.Contact, about = d.leadContact(), d.ifHosted(about, "Ask them about starting work and your documents.")
+			m, about = d.lead(), d.ifHosted(about, "Ask them about starting work and your documents.")
 		}
 		switch {
 		case m.Name != "" && d.canContact(m):
@@ -249,6 +250,9 @@ func (d *document) people() {
 		if h.Kind == marketplace.OfferPickup && d.isToFly() {
 			continue // on the first page
 		}
+		if d.Journey.IsHost(h.VolunteerID) {
+			continue
+		}
 		d.heading = h.Kind.Label()
 		d.stress(join(", ", firstName(h.Volunteer, "A colleague"), h.VolunteerPhone))
 		if h.Kind == marketplace.OfferBuddy {
@@ -257,7 +261,7 @@ func (d *document) people() {
 		if outing.Is(h.Kind) && h.State == marketplace.PairingAccepted {
 			d.say("When: "+outing.Plan{At: h.At}.When(), labelled("Their note: ", h.OfferNote))
 		}
-		if h.VolunteerPhone == "" {
+		if h.VolunteerPhone == "" && d.canContact(d.lead()) {
 			d.say("To contact them, ask your recruitment lead" + labelled(": ", d.leadContact()) + ".")
 		}
 	}

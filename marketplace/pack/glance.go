@@ -74,7 +74,7 @@ func (d *document) whoToCall(tone report.Tone) {
 	}
 	d.topic("phone", d.numbers()...)
 	if !d.hasNumber() {
-		d.say("Ask your recruitment lead for a number you can call for help.")
+		d.say("Ask " + d.rolesToAsk()[0] + " for a number you can call for help.")
 	}
 }
 

@@ -26,9 +26,7 @@ func (p *Pack) mailbox() string {
 	if address := addressIn(p.Facts.Words.Current(p.Arrival.Org, topicMailbox, marketplace.English).Text); address != "" {
 		return address
 	}
-	lead := p.Journey.Team[marketplace.TeamLead]
-	isHost := slices.ContainsFunc(p.stays, func(s stay) bool { return s.room.Facts.Host == lead.Person && !lead.Person.IsZero() })
-	if p.canContact(lead) && !isHost { // a host must not be sent "I would like another room"
+	if lead := p.Journey.Team[marketplace.TeamLead]; p.canContact(lead) { // a host must not be sent "I would like another room"
 		return addressIn(lead.Contact)
 	}
 	return ""

@@ -123,7 +123,7 @@ func (p *Pack) missingWork() (all missingList) {
 
 func (p *Pack) missingOutOfHours() (all missingList) {
 	all.addShared(p.outOfHours().Text == "", topicOutOfHours, "Out-of-hours number", "There is no out-of-hours phone "+
-		"number for "+p.Facts.OrgName+". Guests need one if they do not feel safe. Add the full number to the pack text.")
+		"number for "+p.Facts.OrgName+". Guests need one if they do not feel safe, and it cannot be their host’s. Add the full number to the pack text.")
 	return all
 }
 

@@ -253,8 +253,13 @@ func (p *Pack) WriteHTML(w io.Writer) error { return report.WriteHTML(w, p.compo
 
 func (p *Pack) language() string { return cmp.Or(p.Language, marketplace.English) }
 
+// written returns the trust's text on a topic, unless it gives a host's number.
 func (p *Pack) written(topic string) []marketplace.Paragraph {
-	return p.Facts.Words.For(p.Arrival.Org, topic, p.language())
+	all := p.Facts.Words.For(p.Arrival.Org, topic, p.language())
+	if slices.ContainsFunc(all, func(w marketplace.Paragraph) bool { return p.hasHostsNumber(w.Text) }) {
+		return nil
+	}
+	return all
 }
 
 // flies returns false for somebody who lives in the UK already.
@@ -401,14 +406,15 @@ func (p *Pack) numbers() (all []string) {
 func (p *Pack) team() (all []contact) {
 	for role, m := range p.Journey.Team[:marketplace.TeamManager] {
 		if marketplace.TeamRole(role) == marketplace.TeamLead {
-			m.Contact = p.leadContact()
+			m = p.lead()
 		}
 		if m.Contact != "" && p.canContact(m) {
 			all = append(all, contact{report.Call{Who: m.Name, Contact: m.Contact}, teamRoles[role]})
 		}
 	}
 	phone := p.typedPhone()
-	if phone != "" && !slices.ContainsFunc(all, func(c contact) bool { return strings.Contains(c.Contact, phone) }) {
+	isListed := slices.ContainsFunc(all, func(c contact) bool { return strings.Contains(c.Contact, phone) })
+	if phone != "" && !isListed && p.canContact(marketplace.TeamMember{Person: p.me.Person, Contact: phone}) {
 		all = append(all, contact{Call: report.Call{Who: p.me.Name, Contact: phone}})
 	}
 	return all

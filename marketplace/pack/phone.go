@@ -43,6 +43,13 @@ func (p *Pack) leadContact() string {
 	return cmp.Or(entered, p.leadPhone)
 }
 
+// lead returns the recruitment lead, with [Pack.leadContact].
+func (p *Pack) lead() marketplace.TeamMember {
+	lead := p.Journey.Team[marketplace.TeamLead]
+	lead.Contact = p.leadContact()
+	return lead
+}
+
 // LacksLeadPhone reports whether the pack names a recruitment lead without a number to call them on. This alone does not
 // make it incomplete. own is true if the user can add the number by saving their contact details.
 func (p *Pack) LacksLeadPhone() (lacks, own bool) {

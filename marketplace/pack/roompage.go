@@ -183,15 +183,13 @@ func (d *document) aboutTheHome(s *stay) {
 func (d *document) youCanSayNo(s *stay) {
 	d.card("You can say no", report.Amber)
 	d.stress("You do not have to take this room, and you do not have to give a reason.")
-	d.say("Tell your recruitment lead as soon as you can whether you agree or would like another room. " +
+	d.say("Tell " + d.rolesToAsk()[0] + " as soon as you can whether you agree or would like another room. " +
 		"You do not need to speak to the host.")
 	if d.mailbox() != "" {
 		d.say("Select a button to start an email, then send it without changing the subject.")
 		d.roomLinks(s)
 	}
-	contacts := slices.DeleteFunc(d.numbers(), func(line string) bool { // the host may also be a lead
-		return strings.HasPrefix(strings.ToLower(line), strings.ToLower(s.HostName)+":")
-	})
+	contacts := d.numbers()
 	if len(contacts) == 0 {
 		d.say("To give your answer, reply to the person who sent you this page.")
 		return

@@ -10,7 +10,9 @@ import (
 func (d *document) speakUp() {
 	facts := []string{"You can talk to the Freedom to Speak Up guardian in confidence about anything that worries you at work."}
 	for _, g := range d.Facts.SpeakUp {
-		facts = append(facts, "Your guardian: "+g.Label()+". "+g.Contact()+".")
+		if !d.isHost(marketplace.TeamMember{Person: g.Person, Contact: g.Phone}) {
+			facts = append(facts, "Your guardian: "+g.Label()+". "+g.Contact()+".")
+		}
 	}
 	if len(d.Facts.SpeakUp) == 0 {
 		facts = append(facts, labelled("Your guardian: ", strings.Join(d.Facts.Guardians, ", ")))

@@ -40,7 +40,7 @@ func (p *Pack) isStopped(h marketplace.PairingRow) bool {
 
 // canContact reports whether the pack may name a member of the team.
 func (p *Pack) canContact(m marketplace.TeamMember) bool {
-	return !m.Gone && !p.isUnsafe(m)
+	return !m.Gone && !p.isUnsafe(m) && !p.isHost(m)
 }
 
 func (p *Pack) isUnsafe(m marketplace.TeamMember) bool {
@@ -83,7 +83,7 @@ func (p *Pack) missingPeople() (all missingList) {
 	}
 	for role, m := range p.Journey.Team {
 		label := marketplace.TeamRole(role).Label()
-		all.add(!m.Gone && !p.canContact(m), "contact", label, "The contact for “"+label+"”"+notAvailable)
+		all.add(!m.Gone && p.isUnsafe(m), "contact", label, "The contact for “"+label+"”"+notAvailable)
 	}
 	return all
 }
@@ -92,7 +92,7 @@ func (p *Pack) missingPeople() (all missingList) {
 func (p *Pack) leftOut() int {
 	n := len(p.stoppedStays) + len(p.agreedHelpers()) - len(p.helpers())
 	for _, m := range p.Journey.Team {
-		if !m.Gone && !p.canContact(m) {
+		if !m.Gone && p.isUnsafe(m) {
 			n++
 		}
 	}

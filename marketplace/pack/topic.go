@@ -100,7 +100,7 @@ var Topics = []Topic{
 	{
 		Key: "wrong_room", Page: pageWrong, Heading: "Problems with your room", Hint: "Explain who to tell, and where to " +
 			"stay that night if the room is not safe.",
-		text: "Tell your recruitment lead. You do not have to speak to your host first, and you can ask for another room.",
+		text: "Tell " + whoToAsk + ". You do not have to speak to your host first, and you can ask for another room.",
 	},
 	{
 		Key: "wrong_work", Page: pageWrong, Heading: "Problems at work", Hint: "Say who they can talk to, as well as their manager.",

@@ -3,6 +3,7 @@ package pack
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/directory"
@@ -23,13 +24,14 @@ func (t Topic) Warning(text string) string {
 		"Add the number with its area code, starting with 0 or +44."
 }
 
-// outOfHours returns the trust's text, else the system's, if it has a phone number. Otherwise its text is empty. A
-// translation that is older than the English is passed over, because the number may have changed.
+// outOfHours returns the trust's text, else the system's, if it has a phone number that is not a host's. Otherwise its text
+// is empty. A translation that is older than the English is passed over, because the number may have changed.
 func (p *Pack) outOfHours() marketplace.Paragraph {
 	for _, owner := range []string{p.Arrival.Org, ""} {
 		english := p.Facts.Words.Current(owner, topicOutOfHours, marketplace.English)
 		translated := p.Facts.Words.Current(owner, topicOutOfHours, p.language())
 		switch {
+		case p.hasHostsNumber(english.Text + "\n" + translated.Text):
 		case translated.Clock >= english.Clock && phoneNumber.MatchString(translated.Text):
 			return translated
 		case phoneNumber.MatchString(english.Text):
@@ -43,14 +45,13 @@ func (p *Pack) outOfHours() marketplace.Paragraph {
 func (d *document) ifUnsafe() {
 	d.card("If you do not feel safe", report.Red)
 	d.stress("If you are in danger, call 999 and ask for the police.")
-	next := "Then call your recruitment lead or pastoral support contact." // the lead may be the host
-	if slices.ContainsFunc(d.Journey.Team[:marketplace.TeamManager], d.isUnsafe) {
-		next = "Then ask a manager at work for help."
+	next := "Then ask " + anyManager + " for help."
+	if roles := d.rolesToAsk(); roles[0] != anyManager {
+		next = "Then call " + strings.Join(roles, " or ") + "."
 	}
 	d.say(join(" ", d.freeToLeave(), "Go somewhere with other people, such as your hospital.", next))
-	others := slices.DeleteFunc(d.team(), func(c contact) bool { return !c.hasPhone() })
-	if len(others) > 1 && !d.Arrival.Closed {
-		for _, c := range others[1:] { // the first is at the top of the pack
+	for _, c := range d.team() {
+		if c.hasPhone() && !d.Arrival.Closed {
 			d.add(report.Section{Calls: []report.Call{c.Call}})
 		}
 	}
@@ -63,7 +64,7 @@ func (d *document) ifUnsafe() {
 func (d *document) atNight() {
 	number := d.outOfHours()
 	if number.Text == "" {
-		d.say("Ask your recruitment lead now for a number that you can call at night and at weekends.")
+		d.say("Ask " + d.rolesToAsk()[0] + " now for a number that you can call at night and at weekends.")
 		return
 	}
 	d.say("At night, at weekends or if you cannot talk to them, call:")

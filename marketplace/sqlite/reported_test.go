@@ -122,15 +122,15 @@ func TestAGuestIsNotToldToCallSomeoneTheyReported(t *testing.T) {
 	packBy := func(s *sqlite.Store) string {
 		return fmt.Sprint(sure(arrivalpack.Read(t.Context(), s, k.guest, k.c.now)).Document().Sections)
 	}
-	expect.Contains(t, packBy(k.lead), phone)
-	hers := sure(k.hana.Today(t.Context())).Tasks
+	hers, herPack := sure(k.hana.Today(t.Context())).Tasks, packBy(k.hana)
 
 	k.do(k.lead, safety.Report{Booking: k.own, Kind: safety.KindBehaviour, Text: "Reads her post"})
 	expect.Equal(t, sure(k.hana.Today(t.Context())).Tasks, hers)
-	expect.Contains(t, packBy(k.hana), phone)
+	expect.Equal(t, packBy(k.hana), herPack)
 	expect.Equal(t, k.hasTask(k.lead, "host_in_team"), false, "one task is enough")
 
 	k.do(k.lead, m.CancelBooking{Booking: k.own, Reason: m.ReasonPlansChanged})
+	expect.Contains(t, packBy(k.hana), phone)
 	expect.Lacks(t, packBy(k.lead), phone)
 	expect.Lacks(t, packBy(k.lead), "Then call your recruitment lead or pastoral")
 	expect.Equal(t, k.hasTask(k.lead, replace), true)

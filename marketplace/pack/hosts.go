@@ -1,0 +1,53 @@
+package pack
+
+import (
+	"slices"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/written"
+)
+
+// A guest may need help because of a host, so a pack only gives a host under their room. It never says why, because the
+// host may see it.
+
+// isHost covers past and future hosts. It also goes by name and number, because a contact can be typed in.
+func (p *Pack) isHost(m marketplace.TeamMember) bool {
+	return p.Journey.IsHost(m.Person) || p.hasHostsNumber(m.Contact) || p.anyHome(func(s stay) bool {
+		if m.Person.IsZero() {
+			return m.Name != "" && written.Fold(m.Name) == written.Fold(s.HostName)
+		}
+		return m.Person == s.room.HostPerson()
+	})
+}
+
+func (p *Pack) hasHostsNumber(text string) bool {
+	return slices.ContainsFunc(phoneNumber.FindAllString(text, -1), func(number string) bool {
+		return p.anyHome(func(s stay) bool {
+			return written.SameTelephone(number) == written.SameTelephone(phoneNumber.FindString(s.Phone))
+		})
+	})
+}
+
+func (p *Pack) anyHome(is func(stay) bool) bool {
+	return slices.ContainsFunc(slices.Concat(p.stays, p.stoppedStays), func(s stay) bool { return s.inHome() && is(s) })
+}
+
+// rolesToAsk names those who a guest can turn to, starting with the lead. It is never empty.
+func (p *Pack) rolesToAsk() (roles []string) {
+	if p.canContact(p.lead()) {
+		roles = append(roles, "your "+teamRoles[marketplace.TeamLead])
+	}
+	if pastoral := p.Journey.Team[marketplace.TeamPastoral]; pastoral.Named && p.canContact(pastoral) {
+		roles = append(roles, "your "+teamRoles[marketplace.TeamPastoral])
+	}
+	if roles == nil {
+		return []string{anyManager}
+	}
+	return roles
+}
+
+const (
+	anyManager = "a manager at work"
+	// whoToAsk is replaced by the first of [Pack.rolesToAsk] in a topic's usual text.
+	whoToAsk = "your recruitment lead"
+)

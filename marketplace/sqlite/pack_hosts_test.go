@@ -1,0 +1,90 @@
+package sqlite_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
+	arrivalpack "settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+const hostsNumber, leadsNumber = "07700 900101", "07700 900200"
+
+// forHelp returns the pack's email, and its pages apart from the home's own details.
+func (p *plan) forHelp(maker *sqlite.Store, phone string) string {
+	made := sure(arrivalpack.Read(p.t.Context(), maker, p.guest, p.c.now))
+	made.Phone = phone
+	_, email := made.Mailto()
+	all := []string{email[strings.LastIndex(email, "attached"):]}
+	isAboutHelp := false
+	for _, s := range made.Document().Sections {
+		if !s.Minor {
+			isAboutHelp = strings.Contains(s.Heading, "safe") || strings.Contains(s.Heading, "People") || strings.Contains(s.Heading, "wrong")
+		}
+		if isAboutHelp || strings.HasPrefix(s.Heading, "For help") {
+			all = append(all, fmt.Sprint(s.Heading, s.Paragraphs, s.Calls))
+		}
+	}
+	return strings.Join(all, "\n")
+}
+
+func (p *plan) names(role m.TeamRole, person m.ID, name, contact string) {
+	p.do(p.lead, m.NameTeam{Arrival: p.guest, Role: role, Person: person, Name: name, Contact: contact})
+}
+
+var hostsAsHelp = map[string]func(*plan){
+	"pastoral contact": func(p *plan) { p.names(m.TeamPastoral, p.person(p.host), "", "01632 960101") },
+	"manager":          func(p *plan) { p.names(m.TeamManager, p.person(p.host), "", "01632 960101") },
+	"typed name":       func(p *plan) { p.names(m.TeamPastoral, m.ID{}, "Sian Rees", "01632 960101") },
+	"typed number":     func(p *plan) { p.names(m.TeamPastoral, m.ID{}, "Sister Rees", "+44 7700 900101") },
+	"out of hours": func(p *plan) {
+		p.do(p.lead, m.SetWords{Org: "RXX", Topic: "out_of_hours", Text: "On call: " + hostsNumber})
+	},
+	"who to call": func(p *plan) { p.do(p.lead, m.SetWords{Org: "RXX", Topic: "phone", Text: hostsNumber}) },
+	"buddy": func(p *plan) {
+		offer := p.do(p.host, m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferBuddy, Capacity: 1}})
+		p.do(p.host, m.AcceptPairing{Pairing: p.do(p.lead, m.AskVolunteer{Offer: offer, Arrival: p.guest})})
+	},
+}
+
+func newHostedPlan(t *testing.T) *plan {
+	p := newPlan(t)
+	p.do(p.host, m.SetContact{Phone: new(hostsNumber)})
+	p.names(m.TeamLead, p.person(p.lead), "", leadsNumber)
+	return p
+}
+
+func TestNoPackGivesAHostAsThePersonToTurnTo(t *testing.T) {
+	for name, arrange := range hostsAsHelp {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			p := newHostedPlan(t)
+			arrange(p)
+			help := p.forHelp(p.lead, "")
+			for _, hers := range []string{"900101", "960101", "Siân", "Rees"} {
+				expect.Lacks(t, help, hers)
+			}
+			_, card, _ := strings.Cut(help, "Then call your recruitment lead.")
+			card, _, _ = strings.Cut(card, "People")
+			expect.Contains(t, card, leadsNumber)
+		})
+	}
+}
+
+func TestAHostWhoIsTheLeadIsLeftOutOfHerOwnPack(t *testing.T) {
+	p := newHostedPlan(t)
+	p.do(p.founder, m.ChangeRoles{Person: p.person(p.host), Org: "RXX", Roles: m.RoleHost | m.RoleVolunteer | m.RoleLead})
+	p.names(m.TeamLead, p.person(p.host), "", "01632 960101")
+	help := p.forHelp(p.host, "01632 960102")
+	expect.Lacks(t, help, "96010")
+	expect.Contains(t, help, "Then ask a manager at work for help.")
+
+	p.names(m.TeamPastoral, m.ID{}, "Pat Kindly", "07700 900300")
+	help = p.forHelp(p.lead, "")
+	expect.Lacks(t, help, "96010")
+	expect.Contains(t, help, "Then call your pastoral support contact.")
+	expect.Contains(t, help, "Tell your pastoral support contact. You do not have to speak to your host")
+}

@@ -199,7 +199,7 @@ func (c *owedCmd) export(e *env, s *sqlite.Store, me marketplace.Me, m *payment.
 		return err
 	}
 	logged := accesslog.Of(accesslog.RentOwed, m.People()).Recording(e.ctx, s, write)
-	return wholefile.WriteThen(e.ctx, c.Out, c.Out, logged, func(ctx context.Context) error {
+	return wholefile.WriteThen(e.ctx, s, c.Out, c.Out, logged, func(ctx context.Context) error {
 		_, err := s.Do(ctx, record)
 		return err
 	})

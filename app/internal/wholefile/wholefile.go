@@ -8,6 +8,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"time"
 
 	"settle.example/settle/internal/cannotsave"
 	"settle.example/settle/internal/filekind"
@@ -20,34 +21,66 @@ func Write(ctx context.Context, path, what string, write func(io.Writer) error) 
 	return explain(ctx, path, what, replace(ctx, path, func(part *os.File) error { return write(part) }))
 }
 
+// Locker takes a lock that excludes the other users of a data folder. The store is one.
+type Locker interface {
+	Lock(name string) (release func(), ok bool, err error)
+}
+
 // WriteThen is [Write] for a file that must be recorded. It calls record once the file is on the disk under its own name.
-// If that fails, it removes the file, and puts back any that it replaced.
-func WriteThen(ctx context.Context, path, what string, write func(io.Writer) error, record func(context.Context) error) error {
-	earlier, replaces := contents(path)
-	err := replace(ctx, path, func(part *os.File) error { return cmp.Or(write(part), part.Sync()) })
+// If that fails, it puts back the file that it replaced, or leaves none. Calls take turns, or one could undo another's file.
+func WriteThen(ctx context.Context, folder Locker, path, what string, write func(io.Writer) error, record func(context.Context) error) error {
+	release, err := awaitTurn(ctx, folder)
 	if err != nil {
 		return explain(ctx, path, what, err)
 	}
-	syncFolder(filepath.Dir(path))
+	defer release()
+	undo, err := undoing(path)
+	if err != nil {
+		return explain(ctx, path, what, err)
+	}
+	if err := replaceDurably(ctx, path, write); err != nil {
+		return explain(ctx, path, what, err)
+	}
 	ctx = context.WithoutCancel(ctx) // it is too late to stop
-	if err = record(ctx); err == nil {
-		return nil
-	}
-	if os.Remove(path) != nil {
+	if err = record(ctx); err != nil && undo(ctx) != nil {
 		return marketplace.Errorf(marketplace.Unavailable, "Settle could not record that it saved %s. Delete that file, and do not send it.", path)
-	}
-	if replaces {
-		err = errors.Join(err, os.WriteFile(path, earlier, 0o600))
 	}
 	return explain(ctx, path, what, err)
 }
 
-func contents(path string) (_ []byte, found bool) {
-	if info, err := os.Stat(path); err != nil || !filekind.IsOrdinary(info.Mode()) {
-		return nil, false
+func awaitTurn(ctx context.Context, folder Locker) (release func(), err error) {
+	const retry = 50 * time.Millisecond
+	for range time.Minute / retry {
+		release, free, err := folder.Lock("export")
+		if free || err != nil {
+			return release, err
+		}
+		select {
+		case <-ctx.Done():
+			return nil, ctx.Err()
+		case <-time.After(retry):
+		}
 	}
-	all, err := os.ReadFile(path)
-	return all, err == nil
+	return nil, marketplace.Errorf(marketplace.Unavailable, "Another export is still running on this computer. Try again when it has finished.")
+}
+
+// undoing returns a function that makes path as it is now. It fails if there is a file that it could not put back.
+func undoing(path string) (func(context.Context) error, error) {
+	if info, err := os.Stat(path); err != nil || !filekind.IsOrdinary(info.Mode()) {
+		return func(context.Context) error { return os.Remove(path) }, nil
+	}
+	earlier, err := os.ReadFile(path)
+	return func(ctx context.Context) error {
+		return replaceDurably(ctx, path, func(w io.Writer) error {
+			_, err := w.Write(earlier)
+			return err
+		})
+	}, err
+}
+
+func replaceDurably(ctx context.Context, path string, write func(io.Writer) error) error {
+	defer syncFolder(filepath.Dir(path))
+	return replace(ctx, path, func(part *os.File) error { return cmp.Or(write(part), part.Sync()) })
 }
 
 // syncFolder makes a rename survive a power cut. It ignores errors, because Windows and some network drives refuse.

@@ -6,7 +6,9 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"settle.example/settle/app/internal/wholefile"
@@ -43,6 +45,36 @@ func writing(text string) func(io.Writer) error {
 	}
 }
 
+type dataFolder struct{ held sync.Mutex }
+
+func (f *dataFolder) Lock(string) (release func(), ok bool, err error) {
+	return f.held.Unlock, f.held.TryLock(), nil
+}
+
+// The second export starts while the first is being written, and is refused.
+func TestARefusedExportLeavesTheFileOfOneThatOverlappedIt(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "list.csv")
+	synctest.Test(t, func(t *testing.T) {
+		folder, saved, refused := &dataFolder{}, make(chan struct{}), make(chan error)
+		second := func() {
+			refused <- wholefile.WriteThen(t.Context(), folder, path, "The list", writing("second"), func(context.Context) error {
+				<-saved
+				return io.EOF
+			})
+		}
+		expect.NoError(t, wholefile.WriteThen(t.Context(), folder, path, "The list", func(w io.Writer) error {
+			go second()
+			synctest.Wait()
+			return writing("first")(w)
+		}, func(context.Context) error { return nil }))
+		close(saved)
+		expect.Contains(t, marketplace.Sentence(<-refused), "could not be saved")
+	})
+	text, err := os.ReadFile(path)
+	expect.NoError(t, err)
+	expect.Equal(t, string(text), "first")
+}
+
 func TestAFileAndItsRecordAreKeptTogether(t *testing.T) {
 	dir := t.TempDir()
 	path := filepath.Join(dir, "list.csv")
@@ -52,7 +84,7 @@ func TestAFileAndItsRecordAreKeptTogether(t *testing.T) {
 	}
 	var recorded []string
 	save := func(path, text string, refusal error) bool {
-		return wholefile.WriteThen(t.Context(), path, "The list", writing(text), func(context.Context) error {
+		return wholefile.WriteThen(t.Context(), &dataFolder{}, path, "The list", writing(text), func(context.Context) error {
 			recorded = append(recorded, read())
 			return refusal
 		}) == nil

@@ -111,7 +111,7 @@ func (s *screen) save(m *payment.Month, record marketplace.Command, name, choice
 			}
 			return ui.RecordExport(ctx, s.desk, accesslog.Of(accesslog.RentOwed, m.People()))
 		}
-		return wholefile.WriteThen(ctx, path, file.What, logged, func(ctx context.Context) error { return s.do(ctx, record) })
+		return wholefile.WriteThen(ctx, s.data, path, file.What, logged, func(ctx context.Context) error { return s.do(ctx, record) })
 	})
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/wholefile"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/safetyforms"
@@ -23,6 +24,7 @@ import (
 // Data is what the page reads.
 type Data interface {
 	payment.MonthSource
+	wholefile.Locker
 	Organisations(ctx context.Context) ([]marketplace.OrgRow, error)
 }
 

@@ -207,6 +207,9 @@ type KeeperChanged struct {
 	Change  ID    `cbor:"1,keyasint"`
 	Booking ID    `cbor:"2,keyasint"`
 	Dates   Range `cbor:"3,keyasint"`
+
+	// Restores gives back the nights that the booking gave up for a request to add a guest. Change is then that request.
+	Restores bool `cbor:"4,keyasint,omitzero"`
 }
 
 // RightToRentSeen records that somebody saw a right to rent check, and when. Never a document, a share code or a
@@ -413,6 +416,9 @@ func (f *roomFold) applyChange(e *Entry, fact *KeeperChanged) (Outcome, string) 
 		b.Held = held
 		defer b.markConflict(e)
 	}
+	if fact.Restores {
+		return f.restoreNights(e, fact)
+	}
 	if b := f.bookings[fact.Booking]; b != nil && !b.undo.ask.IsZero() && (b.undo.ask == fact.Change || b.covers()) {
 		if f.answerUndo(e, b); f.changes[fact.Change].booking == nil {
 			return Applied, ""
@@ -451,6 +457,43 @@ func (f *roomFold) applyChange(e *Entry, fact *KeeperChanged) (Outcome, string) 
 	b.step(e, f.writer(e), "changed the booking to "+b.Dates.String()+" at "+f.rentsOf(b).week.Week())
 	b.Trail[len(b.Trail)-1].DecidedBy = c.agreedBy
 	return Applied, ""
+}
+
+// restoreNights returns a booking to the dates that both sides had agreed before it made way for a request.
+func (f *roomFold) restoreNights(e *Entry, fact *KeeperChanged) (Outcome, string) {
+	b, request := f.bookings[fact.Booking], f.bookings[fact.Change]
+	if b == nil || request == nil {
+		return Waiting, "booking"
+	}
+	c := b.changeFor(request)
+	if c == nil || b.Held != fact.Dates || fact.Dates != (Range{b.Dates.From, request.Facts.Dates.To}) {
+		return Void, "other_dates"
+	}
+	if b.State == StateConflict { // the keeper shortened it before hearing that the request was withdrawn
+		b.State, b.EndedAt = StateConfirmed, 0
+		if !b.ArrivedOn.IsZero() {
+			b.State = StateArrived
+		}
+	}
+	c.State, b.Dates = ChangeRefused, fact.Dates
+	f.dateNights(e, b)
+	b.step(e, f.writer(e), "changed the booking back to "+b.Dates.String())
+	return Applied, ""
+}
+
+// changeFor returns the change that ends the booking when a request to add a guest begins, or nil.
+func (b *Booking) changeFor(request *Booking) *BookingChange {
+	for i := range b.Changes {
+		if b.Changes[i].makesWayFor(request) {
+			return &b.Changes[i]
+		}
+	}
+	return nil
+}
+
+func (c *BookingChange) makesWayFor(request *Booking) bool {
+	return len(request.Facts.People) > 1 && c.Facts.Deadline == request.Facts.Deadline && c.Facts.Dates.To == request.Facts.Dates.From &&
+		c.ID == SubjectOf(Ref{Device: request.Began.Device, Seq: request.Began.Seq + 1})
 }
 
 // EarlierRent is a rent that applied until another was agreed.

@@ -203,8 +203,8 @@ func (r *Room) rentToContinue(old *Booking) Pence {
 
 // takenOver returns the booking of this room that a request takes over or adds a guest to, or nil.
 func (r *Room) takenOver(v View, request *Booking) (*Booking, error) {
-	if i := slices.IndexFunc(r.Bookings, func(b *Booking) bool { return b.makesWayFor(request) }); i >= 0 {
-		return r.Bookings[i], nil
+	if old := r.madeWayFor(request); old != nil {
+		return old, nil
 	}
 	continued := func(b *Booking) bool { return b.isTakenOverBy(&request.Facts) || b.isJoinedBy(&request.Facts) }
 	if !slices.ContainsFunc(r.Bookings, continued) {
@@ -225,11 +225,8 @@ func (r *Room) takeOverDue(v View) ([]Draft, error) {
 		if b.StateAt(now) != StateAccepted || b.Facts.Lead != v.Actor().Person {
 			continue
 		}
-		old, err := r.takenOver(v, b)
-		if err != nil {
-			return nil, err
-		}
-		if old == nil || old.MovedTo != b.ID && !old.makesWayFor(b) {
+		old := r.madeWayFor(b)
+		if old == nil {
 			continue
 		}
 		due, err := ConfirmBooking{Booking: b.ID}.Decide(dryRun{v})

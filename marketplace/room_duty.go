@@ -24,6 +24,9 @@ func (r *Room) Duties(v View) ([]Draft, error) {
 		due, err := r.sparingTwins(v, due)
 		return r.keptAlive(v, due), err
 	}
+	if due, err := r.fallbackDue(v); err != nil || len(due) > 0 {
+		return due, err
+	}
 	if device == r.Keeper {
 		if due, err := r.instantDue(v); err != nil || len(due) > 0 {
 			return due, err
@@ -162,7 +165,7 @@ func (r *Room) answerDue(b *Booking, now Instant) Fact {
 		}
 		return &KeeperAccepted{
 			Booking: b.ID, By: by, Via: b.Via, Consent: b.Consent,
-			Deadline: answerBy(now, b.Facts.Dates.From), Dates: b.Facts.Dates,
+			Deadline: r.confirmBy(b, now), Dates: b.Facts.Dates,
 		}
 	}
 	if !b.promised() || b.Held.Nights() <= 0 {

@@ -16,10 +16,10 @@ func (r *Room) SharingRentWarning(b *Booking) string {
 		"After the host accepts, Settle will ask them to agree the lower rent again. Until they do, each night costs the listed rent."
 }
 
-// StaysOn reports whether a booking's guests keep the room when it ends, because a confirmed booking adds a guest.
+// StaysOn reports whether a booking's guests keep the room when it ends, because the next booking adds a guest.
 func (r *Room) StaysOn(b *Booking) bool {
 	return slices.ContainsFunc(r.Bookings, func(next *Booking) bool {
-		return next.State == StateConfirmed && next.Dates.From == b.Dates.To && b.isJoinedBy(&next.Facts)
+		return next.State.In(StateAccepted, StateConfirmed) && next.Dates.From == b.Dates.To && b.isJoinedBy(&next.Facts)
 	})
 }
 

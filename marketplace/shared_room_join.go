@@ -87,15 +87,6 @@ func (b *Booking) makeWay(v View, r *Room, request *BookingFacts) ([]Draft, erro
 	return []Draft{{Subject: r.ID, Fact: fact}}, c.check(v, r, b, InstantOf(v.Now()))
 }
 
-func (c *BookingChange) makesWayFor(request *Booking) bool {
-	return len(request.Facts.People) > 1 && c.Facts.Deadline == request.Facts.Deadline && c.Facts.Dates.To == request.Facts.Dates.From &&
-		c.ID == SubjectOf(Ref{Device: request.Began.Device, Seq: request.Began.Seq + 1})
-}
-
-func (b *Booking) makesWayFor(request *Booking) bool {
-	return slices.ContainsFunc(b.Changes, func(c BookingChange) bool { return c.makesWayFor(request) })
-}
-
 // RequestBehind returns the request to add a guest that a change is part of, or nil. Such a change has no answer of its own.
 func (r *Room) RequestBehind(c *BookingChange) *Booking {
 	if i := slices.IndexFunc(r.Bookings, c.makesWayFor); i >= 0 {

@@ -85,9 +85,7 @@ func (r *reader) findNextAnswer(b booking) {
 			return r.requestText(b, row)
 		})
 	case b.State == marketplace.StateAccepted && inTime && b.forGuest && !b.Suspended && !b.HostLeft && !r.isDisplaced(b.ID):
-		r.addForBooking(b, marketplace.TaskConfirmBooking, b.Deadline, func(row marketplace.BookingRow) text {
-			return r.confirmText(b, row)
-		})
+		r.addConfirm(b)
 	case b.State == marketplace.StateAccepted && !inTime && b.forHost && b.Held:
 		r.addForBooking(b, marketplace.TaskReleaseNights, b.Deadline, func(row marketplace.BookingRow) text {
 			return text{
@@ -191,14 +189,24 @@ func (r *reader) leadsNote(row marketplace.BookingRow) string {
 	return "Note from the recruitment lead: " + quoted(sent[marketplace.FieldNote])
 }
 
-func (r *reader) confirmText(b booking, row marketplace.BookingRow) text {
-	detail := fmt.Sprintf("Confirm the booking by %s to keep %s.", deadlineWords(b.Deadline), row.RoomTitle)
+func (r *reader) addConfirm(b booking) {
+	due := b.Deadline
+	if due.Date() > b.Dates.To { // only then is it worth folding the room
+		if _, whole := r.Booking(b.ID); whole != nil {
+			due = whole.ConfirmDue()
+		}
+	}
+	r.addForBooking(b, marketplace.TaskConfirmBooking, due, func(row marketplace.BookingRow) text { return r.confirmText(b, row, due) })
+}
+
+func (r *reader) confirmText(b booking, row marketplace.BookingRow, due marketplace.Instant) text {
+	detail := fmt.Sprintf("Confirm the booking by %s to keep %s.", deadlineWords(due), row.RoomTitle)
 	cautions, _ := r.beforeConfirming(b.ID, caution.Read)
 	detail = sentences(detail, cautions)
 	host := cmp.Or(row.HostName, "The host")
 	t := text{title: fmt.Sprintf("%s has accepted the request for %s to stay from %s", host, row.Guest, row.Dates), detail: detail}
 	t.short.Title = fmt.Sprintf("%s has accepted the request for %s", host, row.Guest)
-	t.short.Detail = sentences("Confirm the booking by "+deadlineWords(b.Deadline)+".", cautions)
+	t.short.Detail = sentences("Confirm the booking by "+deadlineWords(due)+".", cautions)
 	return t
 }
 

@@ -214,9 +214,9 @@ func (s *screen) next() string {
 		return fmt.Sprintf("%s has until %s to answer. After that, the request will expire. The nights are not being held yet.", s.host(), deadline(by))
 	case marketplace.StateAccepted:
 		if !s.can(marketplace.ActConfirm) {
-			return fmt.Sprintf("The nights are being held. Next, %s needs to confirm the booking by %s.", s.lead(), deadline(s.b.Fold.ConfirmBy))
+			return fmt.Sprintf("The nights are being held. Next, %s needs to confirm the booking by %s.", s.lead(), deadline(s.b.Fold.ConfirmDue()))
 		}
-		return "Confirm by " + deadline(s.b.Fold.ConfirmBy) + ". The nights are being held, but are not booked until you confirm."
+		return "Confirm by " + deadline(s.b.Fold.ConfirmDue()) + ". The nights are being held, but are not booked until you confirm."
 	case marketplace.StateConfirmed, marketplace.StateArrived:
 		return s.nextOfStay()
 	case marketplace.StateConflict:

@@ -124,8 +124,8 @@ func orgCoverOf(cover *assess.Cover, org, name string) orgCoverOut {
 
 type boardCmd struct {
 	Year   financialYear    `xor:"months,to" placeholder:"YEAR" help:"Cover the NHS financial year that starts on 1 April of this year, up to the end of last month."`
-	Months int              `xor:"months" help:"The number of months to cover. Default: the shortest period (3, 6, 12 or 24 months) with enough data to show figures."`
-	To     marketplace.Date `year:"nearest" xor:"to" placeholder:"DATE" help:"Include only complete months before this date. Default: today."`
+	Months int              `xor:"months" help:"The number of months to cover. Default: the latest whole quarters that have 8 guests between them, with rounded figures. With --to, the shortest period that shows figures."`
+	To     marketplace.Date `year:"nearest" xor:"to" placeholder:"DATE" help:"Include only complete months before this date."`
 
 	SinceStart  bool `xor:"months" help:"Cover every complete month since the first stay."`
 	LastQuarter bool `xor:"months,to" help:"Cover the last quarter that has ended, such as July to September."`

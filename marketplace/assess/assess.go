@@ -29,6 +29,7 @@ type Source interface {
 	EachJourney(ctx context.Context, landed marketplace.Range, visit func(*marketplace.Journey)) error
 	Offers(context.Context, marketplace.OfferFilter) ([]marketplace.OfferRow, error)
 	Nights(context.Context, marketplace.NightsFilter) ([]marketplace.NightsRow, error)
+	BlockEnds(ctx context.Context, enough int) ([]marketplace.Date, error)
 }
 
 // Progress is what all organisations have recorded, as one person sees it on one day.
@@ -41,7 +42,8 @@ type Progress struct {
 	me  marketplace.Me
 	now time.Time
 
-	exact bool // while it reads for an internal paper
+	exact  bool // while it reads for an internal paper
+	coarse bool // while it reads for an ordinary paper whose period nobody chose
 }
 
 // Read reads the progress of all organisations.

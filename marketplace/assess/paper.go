@@ -14,19 +14,15 @@ import (
 	"settle.example/settle/marketplace/report"
 )
 
-// PaperPeriod is the whole months that a board paper covers.
+// PaperPeriod is the whole months that a board paper covers. If no dates are chosen, see [Progress.usualPeriods].
 type PaperPeriod struct {
-	Months int              // zero chooses the shortest period that shows figures
+	Months int              // zero, with Before, chooses the shortest period that shows figures
 	Before marketplace.Date // a day in the first month that is left out; zero is today
 
 	// Year is a day in an NHS financial year. If set, the paper covers the months of that year that have ended.
 	Year marketplace.Date
 
 	SinceStart bool // from the month of the first landing or night, instead of Months
-
-	// WholeQuarters ends the period with the last whole quarter, so that papers made a month apart do not differ by one
-	// guest. If that shows no nights, the paper covers all dates.
-	WholeQuarters bool
 
 	// Internal gives exact figures for what the scheme did, over the same months. Only a coordinator may ask for it.
 	Internal bool
@@ -87,7 +83,7 @@ func (p *Progress) BoardPaper(ctx context.Context, wanted PaperPeriod) (report.R
 }
 
 func (b *paper) read(ctx context.Context, wanted PaperPeriod) (err error) {
-	if b.periods, err = b.choosePeriods(ctx, wanted); err != nil {
+	if b.periods, err = b.readPeriods(ctx, wanted); err != nil {
 		return err
 	}
 	if wanted.Internal {
@@ -131,6 +127,9 @@ func (b *paper) assemble(front []report.Section, topics []topic) report.Report {
 		}
 	}
 	sharing := report.CompareNote
+	if b.coarse {
+		r.Notes = append(r.Notes, usualNote)
+	}
 	if b.exact {
 		r.Internal, r.Private, sharing = true, true, internalNote
 	}

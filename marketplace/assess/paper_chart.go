@@ -13,7 +13,11 @@ const monthsInQuarter = 3
 func (p *Progress) quarterChart(ctx context.Context, c periods) (*report.Chart, error) {
 	all := []period{c.previous, c.now}
 	for c.months == monthsInQuarter && len(all) < 4 {
-		earlier, err := p.readNights(ctx, monthsBefore(all[0].From, monthsInQuarter), false)
+		quarter := monthsBefore(all[0].From, monthsInQuarter)
+		if c.blockEnds != nil && !slices.Contains(c.blockEnds, quarter.From) { // it would reveal the rest of its block
+			break
+		}
+		earlier, err := p.readNights(ctx, quarter, false)
 		if err != nil {
 			return nil, err
 		}
@@ -21,11 +25,11 @@ func (p *Progress) quarterChart(ctx context.Context, c periods) (*report.Chart, 
 	}
 	chart := &report.Chart{Title: "Total by quarter", Unit: "nights"}
 	for _, whole := range all {
-		parts, err := p.quartersOf(ctx, whole, c.months)
+		parts, err := p.quartersOf(ctx, whole)
 		if err != nil {
 			return nil, err
 		}
-		if len(parts)*monthsInQuarter != c.months {
+		if len(parts)*monthsInQuarter != whole.months() {
 			chart.Title = "Total by period"
 		}
 		chart.Bars = append(chart.Bars, barsOf(parts)...)
@@ -34,7 +38,8 @@ func (p *Progress) quarterChart(ctx context.Context, c periods) (*report.Chart, 
 }
 
 // quartersOf leaves a period whole if its total or any quarter is hidden, because the others would give that figure away.
-func (p *Progress) quartersOf(ctx context.Context, whole period, months int) (quarters []period, _ error) {
+func (p *Progress) quartersOf(ctx context.Context, whole period) (quarters []period, _ error) {
+	months := whole.months()
 	if _, shown := whole.total.Nights.Number(); !shown || months == monthsInQuarter || months%monthsInQuarter != 0 {
 		return []period{whole}, nil
 	}
@@ -71,7 +76,7 @@ func (p period) bar() report.Bar {
 func (b *paper) trendSections(chart *report.Chart) []report.Section {
 	const quarters = 4
 	c := b.periods
-	if _, shown := omissionOf(c.now.total.Nights, c.now.unrecorded()); !shown {
+	if _, shown := omissionOf(c.now.total.Nights, c.now.unrecorded()); !shown || !c.areEquallyLong() {
 		return nil
 	}
 	heading, bars := "Nights by period", []report.Bar{c.previous.bar(), c.now.bar()}

@@ -68,6 +68,7 @@ func (b *paper) readCost(ctx context.Context) (c *costs, err error) {
 		return nil, err
 	}
 	c.previous, err = costIn(ctx, src, b.periods.previous, c.org)
+	c.now.amount, c.previous.amount = b.roundAmount(c.now.amount), b.roundAmount(c.previous.amount)
 	return c, err
 }
 

@@ -19,7 +19,11 @@ func (b *paper) keyFigures() []report.Section {
 	}
 	now, previous := b.periods.now, b.periods.previous
 	row := func(label string, now, previous report.Cell, unit func(int64) report.Cell) {
-		t.Rows = append(t.Rows, []report.Cell{report.Text(label), now, previous, changeWords(now, previous, unit)}[:len(t.Columns)])
+		var change report.Cell
+		if b.periods.areEquallyLong() {
+			change = changeWords(now, previous, unit)
+		}
+		t.Rows = append(t.Rows, []report.Cell{report.Text(label), now, previous, change}[:len(t.Columns)])
 	}
 	detail := func(label string, now, previous report.Cell, unit func(int64) report.Cell) {
 		if !b.printed {

@@ -36,7 +36,7 @@ func (b *paper) frontPage(topics []topic, chart *report.Chart) []report.Section 
 	if opening.Paragraphs == nil { // the paper must not open with only good news while there is a risk
 		opening.Paragraphs, others.Paragraphs = others.Paragraphs, nil
 	}
-	nights := strings.TrimSpace("Nights: " + b.periods.nightsSentence() + " " + b.periods.now.caveat())
+	nights := strings.TrimSpace("Nights: " + b.nightsSentence() + " " + b.periods.now.caveat())
 	opening.Paragraphs = append(opening.Paragraphs, nights)
 	if len(risks) == 0 && anyShown(topics) {
 		opening.Paragraphs = append(opening.Paragraphs, "Risks: "+noRisks)

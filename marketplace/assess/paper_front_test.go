@@ -296,7 +296,7 @@ func TestAPaperThatMentionsAnIncidentIsForAPrivateMeeting(t *testing.T) {
 		b.safety = &guestSafety{allowed: true, now: f}
 		expect.Equal(t, strings.Contains(fmt.Sprint(requests([]risk{b.safetyRisk()})), "private meeting"), private, f)
 	}
-	earlier := safetySection("", safety.Figures{}, safety.Figures{Opened: 1})
+	earlier := safetySection("", safety.Figures{}, safety.Figures{Opened: 1}, false)
 	expect.Contains(t, fmt.Sprint(earlier.Paragraphs), "private meeting")
 }
 

@@ -26,6 +26,10 @@ func (b *paper) readHomes(ctx context.Context) (err error) {
 		if p.ledger.Supply, err = b.src.Nights(ctx, marketplace.NightsFilter{From: p.From, To: p.To, By: marketplace.BySupply}); err != nil {
 			return err
 		}
+		p.ledger.Whole.Nights = b.roundNights(p.ledger.Whole.Nights)
+		for i, row := range p.ledger.Supply {
+			p.ledger.Supply[i].Nights = b.roundNights(row.Nights)
+		}
 	}
 	earlier, err := b.arrived(ctx, support.Filter{Landed: previous.Range, Detail: support.Steps})
 	now.calls, previous.calls = b.firstCalls(b.cover.people, now.From), b.firstCalls(earlier, previous.From)
@@ -96,7 +100,7 @@ func (b *paper) homesSection() report.Section {
 	if now.calls.due+previous.calls.due > 0 {
 		row(phonedLabel, b.phoned(now), b.phoned(previous))
 	}
-	if s := b.safety; s != nil && s.allowed {
+	if s := b.safety; s != nil && s.allowed && !b.periods.hidesAnswers {
 		row("Guests who said whether they felt safe (to the nearest 5)"+b.only(s.org), b.answered(s.now), b.answered(s.previous))
 	}
 	return report.Section{Heading: "Homes and calls", Table: t}

@@ -28,7 +28,7 @@ func (b *paper) readExactly(ctx context.Context) (err error) {
 			"Ask a coordinator, or create the ordinary paper.")
 	}
 	exact := *b.Progress
-	exact.exact = true
+	exact.exact, exact.coarse = true, false
 	b.Progress = &exact
 	for _, p := range []*period{&b.periods.now, &b.periods.previous} {
 		if *p, err = b.readPeriod(ctx, p.Range, false); err != nil {

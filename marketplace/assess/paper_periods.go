@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	named "settle.example/settle/internal/feature/period"
 	"settle.example/settle/internal/feature/support"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
@@ -20,6 +19,7 @@ import (
 type period struct {
 	marketplace.Range
 	byOrg   map[string]report.Published // of the guest
+	none    report.Published            // of an organisation without guests
 	total   report.Published
 	guests  report.Cell
 	caveats report.Caveats
@@ -32,19 +32,19 @@ type period struct {
 	calls  Share         // first calls to the guests who landed
 }
 
-// periods is a period with the equally long one before it.
+// periods is a period with the one before it.
 type periods struct {
 	months        int
 	sinceStart    bool
 	now, previous period
+
+	blockEnds    []marketplace.Date // if the periods are blocks
+	hidesAnswers bool               // because next month's paper could differ by one guest's
 }
 
 // choosePeriods returns the shortest periods without stars or, failing that, those that show the most figures. If
 // none shows any, it tries all dates since the start.
 func (p *Progress) choosePeriods(ctx context.Context, wanted PaperPeriod) (best periods, err error) {
-	if wanted.WholeQuarters {
-		return p.chooseWholeQuarters(ctx, wanted)
-	}
 	if !wanted.Year.IsZero() {
 		year := wanted.Year.FinancialYear()
 		wanted.Before = min(year.To, p.Today)
@@ -105,14 +105,10 @@ func (p *Progress) choosePeriods(ctx context.Context, wanted PaperPeriod) (best 
 	return best, nil
 }
 
-func (p *Progress) chooseWholeQuarters(ctx context.Context, wanted PaperPeriod) (periods, error) {
-	wanted.WholeQuarters, wanted.Before = false, named.Days(named.LastQuarter, cmp.Or(wanted.Before, p.Today)).To
-	chosen, err := p.choosePeriods(ctx, wanted)
-	if err != nil || isPositive(chosen.now.total.Nights) {
-		return chosen, err
-	}
-	return p.choosePeriods(ctx, PaperPeriod{SinceStart: true})
-}
+func (p period) months() int { return monthsBetween(p.From, p.To) }
+
+// areEquallyLong reports whether a change between the periods means anything.
+func (c periods) areEquallyLong() bool { return c.now.months() == c.previous.months() }
 
 func monthsBetween(first, last marketplace.Date) int {
 	from, to := first.Time(), last.Time()
@@ -171,17 +167,19 @@ func (p *Progress) readNights(ctx context.Context, days marketplace.Range, since
 		return out, err
 	}
 	rows, total, _ := ledger.Published()
-	out = period{Range: days, byOrg: map[string]report.Published{}, total: roundMoney(total, p.exact), ledger: ledger}
+	out = period{Range: days, byOrg: map[string]report.Published{}, total: p.round(total), ledger: ledger}
+	out.none = p.round(report.Exact(report.Count{}))
 	out.lacksAverage = ledger.Whole.NoAverage > 0 && total.Saving != report.Suppressed()
 	out.savingNotes = ledger.SavingNotes()
 	for _, row := range rows {
-		out.byOrg[row.GuestOrg] = roundMoney(row.Published, p.exact)
+		out.byOrg[row.GuestOrg] = p.round(row.Published)
 	}
 	out.guests = peopleCell(ledger.Whole.People, p.exact)
 	if total.Nights == report.Suppressed() || out.isTotalAlone() {
 		out.guests = report.Suppressed()
 	}
 	out.caveats, err = report.ReadCaveats(ctx, p.src, filter)
+	out.caveats.Unrecorded.Nights = p.roundNights(out.caveats.Unrecorded.Nights)
 	return out, err
 }
 
@@ -193,15 +191,18 @@ func (p period) caveat() string {
 	return strings.TrimSpace(p.caveats.Uncounted(p.ledger.Internal) + " " + p.caveats.Assumed(p.ledger.Internal))
 }
 
-// roundMoney always rounds the saving, which is an estimate.
-func roundMoney(p report.Published, exactRent bool) report.Published {
-	if pence, shown := p.Saving.Number(); shown {
-		p.Saving = report.Estimate(pence)
+// round always rounds the saving, which is an estimate.
+func (p *Progress) round(f report.Published) report.Published {
+	if nights, shown := f.Nights.Number(); shown {
+		f.Nights = report.Int(int64(p.roundNights(int(nights))))
 	}
-	if pence, shown := p.Rent.Number(); shown && !exactRent {
-		p.Rent = report.Estimate(pence)
+	if pence, shown := f.Saving.Number(); shown {
+		f.Saving = p.roundAmount(report.Estimate(pence))
 	}
-	return p
+	if pence, shown := f.Rent.Number(); shown && !p.exact {
+		f.Rent = p.roundAmount(report.Estimate(pence))
+	}
+	return f
 }
 
 // isTotalAlone reports whether there were too few guests to show anything but their nights.
@@ -215,7 +216,7 @@ func (p period) of(org string) report.Published {
 	if p.isTotalAlone() {
 		return report.Published{Nights: report.Suppressed(), Saving: report.Suppressed(), Rent: report.Suppressed()}
 	}
-	return cmp.Or(p.byOrg[org], roundMoney(report.Exact(report.Count{}), p.ledger.Internal))
+	return cmp.Or(p.byOrg[org], p.none)
 }
 
 func (p period) countCells() (shown, stars int) {
@@ -237,7 +238,10 @@ func (p period) countCells() (shown, stars int) {
 }
 
 // withChange returns two figures and their difference, which is withheld if either is.
-func withChange(now, previous report.Cell, cell func(int64) report.Cell) []report.Cell {
+func (c periods) withChange(now, previous report.Cell, cell func(int64) report.Cell) []report.Cell {
+	if !c.areEquallyLong() {
+		return []report.Cell{now, previous, {}}
+	}
 	a, shown := now.Number()
 	b, shownBefore := previous.Number()
 	if !shown || !shownBefore {
@@ -249,7 +253,8 @@ func withChange(now, previous report.Cell, cell func(int64) report.Cell) []repor
 	return []report.Cell{now, previous, cell(a - b)}
 }
 
-func (c periods) nightsSentence() string {
+func (b *paper) nightsSentence() string {
+	c := b.periods
 	total := c.now.total
 	nights, shown := total.Nights.Number()
 	saving, _ := total.Saving.Number()
@@ -260,7 +265,7 @@ func (c periods) nightsSentence() string {
 	case nights == 0:
 		return "No nights were recorded in this period."
 	}
-	text := fmt.Sprintf("In %s, guests stayed for %s nights across the whole scheme.", plural.Of(c.months, "month"), total.Nights)
+	text := fmt.Sprintf("In %s, guests stayed for %s nights across the whole scheme.", plural.Of(c.months, "month"), b.about(total.Nights))
 	if saving > 0 {
 		text += fmt.Sprintf(" The rent was an estimated %s below the local average.", total.Saving)
 	}
@@ -312,8 +317,8 @@ func (b *paper) nightsTopic(chart *report.Chart) topic {
 		return nights
 	}
 	row := func(label string, now, previous report.Published) []report.Cell {
-		cells := append(textCells(label), withChange(now.Nights, previous.Nights, report.Int)...)
-		return append(cells, withChange(now.Saving, previous.Saving, report.Estimate)...)
+		cells := append(textCells(label), c.withChange(now.Nights, previous.Nights, report.Int)...)
+		return append(cells, c.withChange(now.Saving, previous.Saving, report.Estimate)...)
 	}
 	t := tableOf(report.AlignRight, "Guest’s organisation", "Nights", "Nights in previous period", "Change in nights",
 		"Savings", "Savings in previous period", "Change in savings")
@@ -333,6 +338,8 @@ func (b *paper) nightsTopic(chart *report.Chart) topic {
 	rounded := " Amounts are rounded to the nearest £10."
 	if b.exact {
 		rounded = " Savings are rounded to the nearest £10."
+	} else if b.coarse { // see usualNote
+		rounded = ""
 	}
 	nights.notes = []string{nightsNote + rounded, b.unlessExact(starNote)}
 	if note := costNote + b.unlessExact(hiddenCostNote); b.cost != nil && b.printed {
@@ -361,7 +368,7 @@ func (b *paper) helpTopic() topic {
 	}
 	t := tableOf(report.AlignRight, "Help from volunteers", "This period", "Previous period", "Change")
 	for kind := range helpcount.Kinds {
-		t.Rows = append(t.Rows, append(textCells(kind.Label()), withChange(c.now.help[kind], c.previous.help[kind], report.Int)...))
+		t.Rows = append(t.Rows, append(textCells(kind.Label()), c.withChange(c.now.help[kind], c.previous.help[kind], report.Int)...))
 	}
 	help.sections = withoutRowsOf(report.Int(0), []report.Section{{Heading: "Help given by volunteers", Table: t}})
 	b.dropEmptyPrevious(t, 2, 3)

@@ -34,18 +34,23 @@ func (p *Progress) PrintedPaper(ctx context.Context, wanted PaperPeriod) (report
 // results gives the headline figures that can be shown, and says what they leave out.
 func (b *paper) results() report.Section {
 	now, previous := b.periods.now, b.periods.previous
+	if !b.periods.areEquallyLong() {
+		previous = period{}
+	}
 	caveats := now.caveat()
 	s := report.Section{Layout: report.Glance, Paragraphs: []string{caveats}}
 	if !isPositive(now.total.Nights) {
-		s.Paragraphs = []string{b.periods.nightsSentence(), caveats}
+		s.Paragraphs = []string{b.nightsSentence(), caveats}
 		return s
 	}
-	tile := func(figure, label string) { s.Rows = append(s.Rows, report.Row{Label: label, Value: figure}) }
-	tile(now.total.Nights.String(), "nights in total"+changeSince(previous.total.Nights, now.total.Nights))
+	tile := func(figure, label string) {
+		s.Rows = append(s.Rows, report.Row{Label: label, Value: strings.Replace(figure, "about", "About", 1)})
+	}
+	tile(b.about(now.total.Nights), "nights in total"+changeSince(previous.total.Nights, now.total.Nights))
 	if homes := now.ledger.InStaffHomes(); homes == report.Suppressed() {
 		tile("Hidden", "nights in staff homes, to protect privacy")
 	} else {
-		tile(homes.String(), "nights in staff homes"+changeSince(previous.ledger.InStaffHomes(), homes))
+		tile(b.about(homes), "nights in staff homes"+changeSince(previous.ledger.InStaffHomes(), homes))
 	}
 	if guests, _ := b.guests().Number(); guests > 0 {
 		label := "guests"

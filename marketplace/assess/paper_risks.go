@@ -93,15 +93,17 @@ func (b *paper) answersRisk() risk {
 		return risk{}
 	}
 	f := b.safety.now
-	const asked = "guests are asked whether they feel safe"
+	const asked, supported = "guests are asked whether they feel safe", "any guest who felt unsafe has been supported"
 	r := risk{topic: "Feeling safe" + b.only(b.safety.org)}
 	switch {
+	case b.periods.hidesAnswers && f.Stayed > 0:
+		r.add(answersHidden, supported)
 	case f.Unread > 0:
 		r.facts = []string{"Some answers are not counted, because this paper’s author cannot read them."}
 	case f.Guests == 0 && f.Unanswered > 0:
 		r.add("No guest’s answer is recorded.", asked)
 	case hidesUnsafe(f):
-		r.add("The result is hidden to protect guests. Ask in private whether anyone felt unsafe.", "any guest who felt unsafe has been supported")
+		r.add("The result is hidden to protect guests. Ask in private whether anyone felt unsafe.", supported)
 	case publishCount(f.Unanswered) > publishCount(f.Guests):
 		r.add("Most guests have no answer recorded, so they are not in that figure.", asked)
 	case f.Unanswered > 0:

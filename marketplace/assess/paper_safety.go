@@ -42,7 +42,15 @@ func (p *Progress) readSafety(ctx context.Context, c periods) (s *guestSafety, e
 		return nil, err
 	}
 	s.previous, err = safety.Read(ctx, src, safety.FiguresOf, safety.Period{Org: s.org, Days: c.previous.Range})
+	if c.hidesAnswers {
+		s.now, s.previous = withoutAnswers(s.now), withoutAnswers(s.previous)
+	}
 	return s, err
+}
+
+func withoutAnswers(f safety.Figures) safety.Figures {
+	f.Guests, f.FeltSafe, f.Unread, f.Unanswered = 0, 0, 0, 0
+	return f
 }
 
 // safetyTopics returns the topic, unless the source has no safety records.
@@ -64,12 +72,14 @@ func (b *paper) safetyTopics() []topic {
 		if !b.printed { // without the number of all hosts, it can reassure wrongly
 			scope += " " + b.approvedHostsSentence(s.now.ApprovedHosts)
 		}
-		section := safetySection(scope, s.now, s.previous)
+		section := safetySection(scope, s.now, s.previous, b.periods.hidesAnswers)
 		if s.now.StillOpen > 0 && !b.printed { // a sheet of the workbook is read without the paragraphs
 			section.Table.Rows = append(section.Table.Rows, textCells("Incidents still open on "+b.Today.Long(), "At least one", ""))
 		}
 		b.dropEmptyPrevious(section.Table, 2)
 		t.sections, t.notes = []report.Section{section}, []string{safetyNote}
+	case b.periods.hidesAnswers && s.now.Stayed > 0:
+		t.why = tooFewPeople
 	case s.org != "":
 		t.name += " at " + b.Name(s.org)
 	}
@@ -81,12 +91,16 @@ func hasSafetyRecords(f safety.Figures) bool {
 }
 
 // safetySection has no number of all hosts, open incidents or guests who answered, so nothing can be subtracted.
-func safetySection(scope string, now, previous safety.Figures) report.Section {
+func safetySection(scope string, now, previous safety.Figures, hidesAnswers bool) report.Section {
 	t := tableOf(report.AlignRight, "Figure", "This period", "Previous period")
 	row := func(label string, cells ...report.Cell) { t.Rows = append(t.Rows, append(textCells(label), cells...)) }
 	row("Incidents opened", report.PublishPeople(now.Opened), report.PublishPeople(previous.Opened))
 	row("Incidents closed", report.PublishPeople(now.Closed), report.PublishPeople(previous.Closed))
-	row("Guests who felt safe", feltSafe(now), feltSafe(previous))
+	felt := []report.Cell{feltSafe(now), feltSafe(previous)}
+	if hidesAnswers {
+		felt = []report.Cell{report.Suppressed(), report.Suppressed()}
+	}
+	row("Guests who felt safe", felt...)
 	paragraphs := []string{
 		scope,
 		"Incidents of every type are counted, including problems with the home or money. " +

@@ -50,7 +50,7 @@ func TestTheShareIsTrueAndTheSameForEverySmallNumberWhoFeltUnsafe(t *testing.T) 
 func TestSmallSafetyFiguresAllGiveTheSameSection(t *testing.T) {
 	p := (&source{}).read(t)
 	section := func(f safety.Figures) string {
-		s := safetySection(p.approvedHostsSentence(f.ApprovedHosts), f, safety.Figures{})
+		s := safetySection(p.approvedHostsSentence(f.ApprovedHosts), f, safety.Figures{}, false)
 		return fmt.Sprint(s.Paragraphs, s.Table.Rows)
 	}
 	with := func(n int) string {

@@ -152,20 +152,18 @@ func TestANewerSurveyDoesNotHideTurnover(t *testing.T) {
 	expect.Contains(t, fmt.Sprint(rowsOf(r, "Workforce")), "[Feel safe to speak up 61.5%]")
 }
 
-func TestWholeQuartersKeepMonthlyPapersAlike(t *testing.T) {
+func TestTheUsualPaperComparesTheLatestBlockWithTheOneBefore(t *testing.T) {
 	var s source
-	dates := func(monthsLater int) string {
-		p, err := Read(t.Context(), &s, testNow.AddDate(0, monthsLater, 0))
-		expect.NoError(t, err)
-		r, err := p.BoardPaper(t.Context(), PaperPeriod{WholeQuarters: true})
-		expect.NoError(t, err)
-		return r.Subtitle
-	}
-	s.add(3, "A", 0, 10, met)
-	expect.Equal(t, dates(2), "1 January 2027 to 28 February 2027", "no whole quarter has nights")
-	s.add(20, "A", 2, 10, met)
-	expect.Equal(t, dates(1), "1 October 2026 to 31 December 2026")
-	expect.Equal(t, dates(2), dates(1))
+	s.add(9, "A", 10, 10, met)
+	s.add(1, "A", 8, 10, met)
+	s.add(8, "A", 5, 12, met)
+	s.add(7, "A", 2, 10, met) // too few for another block
+	r, err := s.read(t).BoardPaper(t.Context(), PaperPeriod{})
+	expect.NoError(t, err)
+	expect.Equal(t, r.Subtitle, "1 April 2026 to 30 September 2026")
+	expect.Contains(t, opening(r), "In 6 months, guests stayed for about 100 nights")
+	expect.Contains(t, sectionOf(r, "Key figures").Paragraphs[0], "1 January 2026 to 31 March 2026")
+	expect.Equal(t, fmt.Sprint(sectionOf(r, "Nights and savings").Table.Total), "[Total 100 100  £500 £500 ]", "unequal periods have no change")
 }
 
 func TestTheAverageRentIsExplainedOnce(t *testing.T) {

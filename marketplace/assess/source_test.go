@@ -141,6 +141,15 @@ func (s *source) Nights(_ context.Context, f marketplace.NightsFilter) (rows []m
 	return rows, nil
 }
 
+func (s *source) BlockEnds(_ context.Context, enough int) ([]marketplace.Date, error) {
+	var stays []marketplace.Stay
+	for i, g := range s.guests {
+		nights := marketplace.Range{From: g.lands, To: g.lands + marketplace.Date(g.nights)}
+		stays = append(stays, marketplace.Stay{Slept: nights, Persons: []marketplace.ID{{byte(i), byte(i >> 8)}}})
+	}
+	return marketplace.BlockEnds(stays, enough, today), nil
+}
+
 func (s *source) read(t *testing.T) *Progress {
 	t.Helper()
 	p, err := Read(t.Context(), s, testNow)
@@ -148,9 +157,10 @@ func (s *source) read(t *testing.T) *Progress {
 	return p
 }
 
+// paper ends with last month. With no months, it has the shortest period that shows figures.
 func (s *source) paper(t *testing.T, months int) report.Report {
 	t.Helper()
-	r, err := s.read(t).BoardPaper(t.Context(), PaperPeriod{Months: months})
+	r, err := s.read(t).BoardPaper(t.Context(), PaperPeriod{Months: months, Before: today})
 	expect.NoError(t, err)
 	return r
 }

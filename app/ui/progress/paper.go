@@ -33,9 +33,9 @@ func (s *screen) askForPaper() {
 	content := xwidget.VBox(look.Space16,
 		muted("The board paper covers every organisation in your system. "+
 			"Its safety figures only cover your own trust, unless you are a coordinator. "+
-			"Small numbers are hidden, but comparing papers whose dates overlap can reveal them. "+
+			"Small numbers are hidden. If you choose a period, comparing papers whose dates overlap can reveal them. "+
 			"If the paper mentions an incident, keep it to a private meeting. A host could work out who was reported. "+
-			"Before you share the paper, check it against earlier ones and read the evidence and pledges."),
+			"Before you share the paper, read the evidence and pledges."),
 		xwidget.NewField("Format", "", format), xwidget.NewField("Period", "The paper covers whole months that have ended.", dates))
 	isCoordinator := s.desk.Me().Roles.Has(marketplace.RoleCoordinator)
 	if isCoordinator {
@@ -99,7 +99,7 @@ func paperPeriod(key string, today marketplace.Date) assess.PaperPeriod {
 		return assess.PaperPeriod{Months: 12}
 	}
 	months, _ := strconv.Atoi(key) // zero lets the paper choose
-	return assess.PaperPeriod{Months: months, WholeQuarters: months == 0}
+	return assess.PaperPeriod{Months: months}
 }
 
 func (s *screen) savePaper(format string, months assess.PaperPeriod) {

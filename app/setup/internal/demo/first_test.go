@@ -174,7 +174,7 @@ func openBoardPaper(t *testing.T, s *sqlite.Store) {
 	expect.NoError(t, err)
 	paper, err := progress.BoardPaper(t.Context(), assess.PaperPeriod{})
 	expect.NoError(t, err)
-	expect.Equal(t, paper.Subtitle, "1 May 2026 to 31 October 2026")
+	expect.Equal(t, paper.Subtitle, "1 July 2026 to 30 September 2026")
 	expect.AtLeast(t, len(paper.Sections), paper.Front+1)
 }
 

@@ -191,6 +191,7 @@ const (
 const (
 	FieldConcernHeader    Field = 120
 	FieldConcernSignature Field = 121
+	FieldConcernCopies    Field = 122
 )
 
 // The sealed fields of an arrival's taxi, and of their wish about a volunteer.

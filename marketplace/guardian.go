@@ -133,7 +133,7 @@ func (c SealLetter) Decide(v View) ([]Draft, error) {
 }
 
 // LetterKeptUntil returns the last day of a letter. All kinds share it, because another date would reveal a concern.
-func LetterKeptUntil(written Date) Date { return min(written+letterKept, MaxDate) }
+func LetterKeptUntil(written Date) Date { return min(written+LetterKept, MaxDate) }
 
 // GuardianReplyDue returns the day after which to chase an unanswered concern: 5 working days later.
 func GuardianReplyDue(written Date) Date {

@@ -17,8 +17,8 @@ import (
 // MaxLetter is the length of a message in characters.
 const MaxLetter = 4000
 
-// letterKept is how long a message is kept, in days.
-const letterKept = 366
+// LetterKept is how long a message is kept, in days.
+const LetterKept = 366
 
 // WriteLetter sends a message about a booking or pairing to its other side. The letter has no plain content. For a
 // booking, a [MessageSent] follows it.

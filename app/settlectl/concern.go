@@ -158,7 +158,7 @@ type concernOut struct {
 }
 
 func concernSummary(c speakup.Concern) concernOut {
-	return concernOut{idText(c.ID), c.State, c.Written, marketplace.LetterKeptUntil(c.Written), c.ReplyDue}
+	return concernOut{idText(c.ID), c.State, c.Written, c.KeptUntil(), c.ReplyDue}
 }
 
 func (e *env) printConcern(s *sqlite.Store, c speakup.Concern, forWriter bool) error {
@@ -183,9 +183,6 @@ func (e *env) printConcern(s *sqlite.Store, c speakup.Concern, forWriter bool) e
 	}
 	return e.answer(out, func(p *paper) {
 		p.f("This concern is %s. %s\n", c.State, line(c.About(forWriter)))
-		if warning := c.EndingWarning(marketplace.DateOf(e.time()), forWriter); warning != "" {
-			p.f("%s\n", warning)
-		}
 		for _, m := range c.Messages {
 			if m.Event {
 				m.Text = line(m.Text)
@@ -224,9 +221,6 @@ func (concernListCmd) Run(e *env) error {
 		out, rows := []concernOut{}, [][]string{}
 		for _, c := range all {
 			out, rows = append(out, concernSummary(c)), append(rows, []string{short(c.ID), string(c.State), c.Written.Long(), c.NextStep()})
-			if warning := c.EndingWarning(marketplace.DateOf(e.time()), false); warning != "" {
-				e.warn(short(c.ID) + ": " + warning)
-			}
 		}
 		return e.answer(out, func(p *paper) {
 			if len(rows) == 0 {

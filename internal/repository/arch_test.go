@@ -132,8 +132,8 @@ var rules = []rule{
 		why: "a concern leaves its package only on a screen or in a sealed letter: never in a report, a notice, a file or a log",
 	},
 	{
-		from: []string{"~/..."}, except: []string{"~/app", "~/app/settlectl", "~/app/setup/internal/demo", "~/app/ui/concerns"}, direct: []string{speakup},
-		why: "no task, report or notice may mention or count concerns",
+		from: []string{"~/..."}, except: []string{"~/app", "~/app/settlectl", "~/app/setup/internal/demo", "~/app/ui/concerns", "~/marketplace/sqlite"}, direct: []string{speakup},
+		why: "no task, report or notice may mention or count concerns; the store only asks which letters must outlast their expiry",
 	},
 	{
 		from: []string{"~/..."}, except: []string{speakup, "~/marketplace/sqlite"}, direct: []string{letterrows},

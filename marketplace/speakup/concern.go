@@ -74,9 +74,9 @@ func (c *Concern) Addable(all []marketplace.Guardian) []marketplace.Guardian {
 	return withComputers(all, func(at marketplace.GuardianComputer) bool { return at.Reads && !slices.Contains(c.computers, at.ID) })
 }
 
-// foldConcern puts the letters of one concern together. It returns false if the first is missing or has expired.
+// foldConcern puts the letters of one concern together. It returns false if the first is missing.
 func foldConcern(letters []letter, guardians []marketplace.Guardian) (c Concern, ok bool) {
-	slices.SortFunc(letters, func(a, b letter) int {
+	slices.SortStableFunc(letters, func(a, b letter) int {
 		return cmp.Or(cmp.Compare(a.Position, b.Position), cmp.Compare(a.Clock, b.Clock), a.Ref.Compare(b.Ref))
 	})
 	seen := map[string]bool{} // a letter may be reissued, or replayed by someone who can read it

@@ -78,7 +78,7 @@ func drawCover(ctx context.Context, src CoverSource, now time.Time, random *rand
 		due *= coverInAll / float64(max(computers, coverInAll))
 	}
 	if random.Float64() > math.Exp(-due) {
-		_, err = src.Do(ctx, coverLetter(random, guardians))
+		_, err = src.Do(ctx, withCopies(ctx, src, coverLetter(random, guardians)))
 	}
 	return err
 }
@@ -87,7 +87,7 @@ func drawCover(ctx context.Context, src CoverSource, now time.Time, random *rand
 func coverLetter(random *rand.Rand, guardians []marketplace.Guardian) marketplace.SealLetter {
 	size := int(random.ExpFloat64()*1200) % (marketplace.MaxLetter + 1000)
 	if random.IntN(10) == 0 { // as in scripts with up to 4 bytes a character
-		size = random.IntN(4*marketplace.MaxLetter + 1000)
+		size = random.IntN(maxLetterBytes)
 	}
 	l := marketplace.SealLetter{Fields: map[marketplace.Field]string{marketplace.FieldLetterText: strings.Repeat(" ", size)}}
 	for range 1 + coverReaders(random, guardians) { // and the code

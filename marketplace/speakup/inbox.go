@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/ed25519"
+	"maps"
 	"slices"
 	"sync"
 
@@ -64,7 +65,7 @@ func (in *Inbox) Concerns(ctx context.Context) ([]Concern, error) {
 	var all []Concern
 	for _, letters := range byConcern {
 		c, ok := foldConcern(letters, guardians)
-		if ok && (in.IsWriter() || includes(ownersOf(local, c.computers), me.Person)) {
+		if ok && c.isKept() && (in.IsWriter() || includes(ownersOf(local, c.computers), me.Person)) {
 			all = append(all, c)
 		}
 	}
@@ -90,36 +91,50 @@ func (in *Inbox) Concern(ctx context.Context, id marketplace.ID) (Concern, error
 		return all[i], nil
 	}
 	return Concern{}, marketplace.Errorf(marketplace.NotFound,
-		"Settle cannot find this concern. It may not have reached this computer yet, so try again later. Concerns are deleted after 366 days.")
+		"Settle cannot find this concern. It may not have reached this computer yet, so try again later. "+
+			"A concern is deleted 366 days after it is closed.")
 }
 
-// openLetters returns the letters sealed to this inbox, and the earlier ones whose file keys they hold, by concern.
+// Opener asks the store for letters.
+type Opener func(letterrows.Query) ([]letterrows.Letter, error)
+
 func (in *Inbox) openLetters(ctx context.Context) (map[marketplace.ID][]letter, error) {
 	in.mu.Lock()
 	defer in.mu.Unlock()
-	byConcern, opened := map[marketplace.ID][]letter{}, map[marketplace.ID]bool{}
-	q := letterrows.Query{Secrets: in.secrets(), Failed: in.failed, Remember: !in.IsWriter()}
-	for len(q.Secrets)+len(q.FileKeys) > 0 {
-		rows, err := in.src.OpenLetters(ctx, q)
+	open := func(q letterrows.Query) ([]letterrows.Letter, error) { return in.src.OpenLetters(ctx, q) }
+	return openLetters(open, letterrows.Query{Secrets: in.secrets(), Failed: in.failed, Remember: !in.IsWriter()}, in.IsWriter())
+}
+
+// openLetters returns the letters that a query opens, and the earlier ones whose file keys or copies they hold, by concern.
+func openLetters(open Opener, q letterrows.Query, forWriter bool) (map[marketplace.ID][]letter, error) {
+	var all []letter
+	opened, copyAges := map[marketplace.ID]bool{}, map[marketplace.ID][]marketplace.Date{}
+	for len(q.Secrets)+len(q.FileKeys)+len(q.Copies) > 0 {
+		rows, err := open(q)
 		if err != nil {
 			return nil, err
 		}
 		q = letterrows.Query{FileKeys: map[marketplace.ID][]byte{}}
 		for _, row := range rows {
-			opened[row.ID] = true
-		}
-		for _, row := range rows {
 			l, ok := decodeLetter(row)
 			if !ok {
 				continue
 			}
-			byConcern[l.concernID()] = append(byConcern[l.concernID()], l)
+			all, opened[l.ID] = append(all, l), true
 			for pair := range slices.Chunk(l.Earlier, idSize+fileKeySize) {
-				if id := marketplace.ID(pair[:idSize]); !opened[id] {
-					q.FileKeys[id] = pair[idSize:]
-				}
+				q.FileKeys[marketplace.ID(pair[:idSize])] = pair[idSize:]
+			}
+			for _, c := range l.trustedCopies(forWriter) {
+				q.Copies, copyAges[c.ID] = append(q.Copies, c), append(copyAges[c.ID], l.Age)
 			}
 		}
+		maps.DeleteFunc(q.FileKeys, func(id marketplace.ID, _ []byte) bool { return opened[id] })
+		q.Copies = filter(q.Copies, func(c letterrows.Copy) bool { return !opened[c.ID] })
+	}
+	byConcern := map[marketplace.ID][]letter{}
+	for _, l := range all {
+		l.copyAge = slices.Min(append(copyAges[l.ID], l.Age))
+		byConcern[l.concernID()] = append(byConcern[l.concernID()], l)
 	}
 	return byConcern, nil
 }

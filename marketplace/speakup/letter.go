@@ -4,6 +4,7 @@ import (
 	"crypto/ed25519"
 	"encoding/base64"
 	"encoding/json"
+	"maps"
 	"slices"
 	"strings"
 	"unicode"
@@ -26,6 +27,7 @@ const (
 	actionClose   action = "close"
 	actionPropose action = "propose" // a guardian asks the writer to add readers
 	actionShare   action = "share"   // adds readers
+	actionCopy    action = "copy"    // only holds copies
 )
 
 const (
@@ -62,6 +64,9 @@ type letter struct {
 	header
 	text      string
 	signature string // verified; empty on a guardian's letter
+
+	copies  []letterrows.Copy // of earlier letters
+	copyAge marketplace.Date  // days since it was written, or last copied into another
 }
 
 func (l letter) fromWriter() bool { return l.signature != "" }
@@ -85,6 +90,11 @@ func encodeLetter(h header, text string, signer ed25519.PrivateKey) (map[marketp
 // decodeLetter checks a letter, because any member can seal anything to a guardian's key.
 func decodeLetter(row letterrows.Letter) (letter, bool) {
 	l := letter{Letter: row, text: printable(row.Fields[marketplace.FieldLetterText])}
+	if copies := row.Fields[marketplace.FieldConcernCopies]; json.Unmarshal([]byte(copies), &l.copies) != nil {
+		l.copies = nil
+	}
+	l.Fields = maps.Clone(row.Fields)
+	delete(l.Fields, marketplace.FieldConcernCopies) // or a copy of this letter would hold them again
 	signature, err := base64.RawStdEncoding.DecodeString(row.Fields[marketplace.FieldConcernSignature])
 	l.signature = string(signature)
 	ok := err == nil && row.Fields[marketplace.FieldLetterKind] == letterKind &&

@@ -41,7 +41,7 @@ func Raise(ctx context.Context, src Source, d Draft) (Raised, error) {
 	}
 	replyKey := publicKey(in.secrets()[0])
 	h := header{Action: actionRaise, Writer: in.writerKey(), ReplyKey: replyKey[:], Named: d.Named, Readers: readers}
-	entry, err := in.sealLetter(ctx, h, text, replyKey, trustedOwnersOf(guardians, h.readerIDs()))
+	entry, err := in.sealLetter(ctx, h, text, "", replyKey, trustedOwnersOf(guardians, h.readerIDs()))
 	if err != nil {
 		return Raised{}, err
 	}
@@ -135,20 +135,14 @@ func (in *Inbox) addLetter(ctx context.Context, id marketplace.ID, act action, t
 	switch {
 	case in.IsWriter() && len(readers) == 0 && act != actionClose:
 		return marketplace.Errorf(marketplace.Refused, "Your reply has not been sent. %s", NoReaders)
-	case !in.IsWriter() && !in.holdsKeyOf(readers):
+	case !in.IsWriter() && !HasReadHere(readers, in.secrets()):
 		return marketplace.Errorf(marketplace.Refused,
 			"Nothing has been sent, because this computer has a new security key. "+
 				"In your guardian details, choose to read concerns on this computer. Then hand this concern over to yourself.")
 	}
-	_, err = in.sealLetter(ctx, h, text, [32]byte(first.ReplyKey), readers)
+	copies := c.copies(maxLetterBytes-headerBytes-len(text)-2*len(h.Earlier), isDueWith(act))
+	_, err = in.sealLetter(ctx, h, text, copies, [32]byte(first.ReplyKey), readers)
 	return err
-}
-
-func (in *Inbox) holdsKeyOf(readers []marketplace.Guardian) bool {
-	return slices.ContainsFunc(in.secrets(), func(secret [32]byte) bool {
-		key := publicKey(secret)
-		return len(withComputers(readers, func(c marketplace.GuardianComputer) bool { return c.Key == key })) > 0
-	})
 }
 
 // fileKeys lists the id and file key of each letter, or of the first and the latest in a very long conversation.
@@ -161,13 +155,18 @@ func fileKeys(letters []letter) (pairs []byte) {
 	return pairs
 }
 
-func (in *Inbox) sealLetter(ctx context.Context, h header, text string, writer [32]byte, readers []marketplace.Guardian) (marketplace.Ref, error) {
+func keysOfReaders(writer [32]byte, readers []marketplace.Guardian) [][32]byte {
 	keys := [][32]byte{writer}
 	for _, g := range readers {
 		for _, c := range g.Computers {
 			keys = append(keys, c.Key)
 		}
 	}
+	return keys
+}
+
+func (in *Inbox) sealLetter(ctx context.Context, h header, text, copies string, writer [32]byte, readers []marketplace.Guardian) (marketplace.Ref, error) {
+	keys := keysOfReaders(writer, readers)
 	if h.Readers != nil && len(keys) > 1+maxComputers {
 		return marketplace.Ref{}, marketplace.Errorf(marketplace.Refused,
 			"Nothing has been sent, because the guardians you selected use more than %d computers between them. "+
@@ -176,6 +175,9 @@ func (in *Inbox) sealLetter(ctx context.Context, h header, text string, writer [
 	fields, err := encodeLetter(h, text, in.signer)
 	if err != nil {
 		return marketplace.Ref{}, err
+	}
+	if copies != "" {
+		fields[marketplace.FieldConcernCopies] = copies
 	}
 	receipt, err := in.src.Do(ctx, marketplace.SealLetter{Keys: keys, Fields: fields})
 	if err != nil {

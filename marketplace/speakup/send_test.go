@@ -235,7 +235,7 @@ func TestWhatCountsAsWaiting(t *testing.T) {
 	_, id := s.raise("Bullying")
 	expect.Equal(t, waiting(0), 1, "unanswered")
 	expect.NoError(t, gails.Reply(t.Context(), id, "Thank you"))
-	expect.Equal(t, []int{waiting(336), waiting(337)}, []int{0, 1}, "for the last 30 of its 366 days")
+	expect.Equal(t, waiting(337), 0, "answered")
 	expect.NoError(t, gails.Close(t.Context(), id))
 	expect.Equal(t, waiting(337), 0, "closed")
 

@@ -145,6 +145,8 @@ func (s *coverStore) Guardians(context.Context) ([]marketplace.Guardian, error) 
 }
 func (s *coverStore) Setting(context.Context, string) (string, error) { return s.drawn, nil }
 
+func (*coverStore) GuardianSecrets() [][32]byte { return nil }
+
 func (s *coverStore) SetSetting(_ context.Context, _, value string) error {
 	s.drawn = value
 	return nil
@@ -233,11 +235,49 @@ func TestCoverHasAsManyRecipientsAsAConcernFromHere(t *testing.T) {
 	}
 }
 
-func TestAnOpenConcernWarnsForItsLastThirtyDays(t *testing.T) {
-	c := Concern{State: Open, Written: marketplace.NewDate(2037, 3, 2)}
-	expect.Equal(t, c.EndingWarning(marketplace.NewDate(2038, 2, 1), false), "")
-	expect.Contains(t, c.EndingWarning(marketplace.NewDate(2038, 2, 2), false), "after 3 March 2038. Ask the person")
-	expect.Contains(t, c.EndingWarning(marketplace.NewDate(2038, 3, 3), true), "If you still need help")
-	c.State = Closed
-	expect.Equal(t, c.EndingWarning(marketplace.NewDate(2038, 3, 3), true), "")
+func TestAGuardianTakesNoUnsignedCopyFromTheWriter(t *testing.T) {
+	signed, unsigned := testRow(t, marketplace.ID{}, testRaise).Copy(), testRow(t, gail, header{Action: actionClose}).Copy()
+	carrier := func(author marketplace.ID) letter {
+		l, _ := decodeLetter(testRow(t, author, header{Action: actionReply}))
+		l.copies = []letterrows.Copy{signed, unsigned}
+		return l
+	}
+	expect.Equal(t, carrier(marketplace.ID{}).trustedCopies(false), []letterrows.Copy{signed})
+	expect.Len(t, carrier(marketplace.ID{}).trustedCopies(true), 2)
+	expect.Len(t, carrier(gail).trustedCopies(false), 2)
+}
+
+// oldConcern is a guardian's computer that holds one letter.
+type oldConcern struct {
+	coverStore
+	raised letterrows.Letter
+}
+
+func (*oldConcern) GuardianSecrets() [][32]byte { return [][32]byte{{1}} }
+
+func (s *oldConcern) OpenLetters(context.Context, letterrows.Query) ([]letterrows.Letter, error) {
+	return []letterrows.Letter{s.raised}, nil
+}
+
+func TestCopiesChangeNeitherTheSizeNorTheRecipientsOfAnEmptyLetter(t *testing.T) {
+	guardian := testGuardians[0]
+	guardian.Serving, guardian.Local = true, true
+	s := &oldConcern{raised: testRow(t, marketplace.ID{}, testRaise)}
+	s.me.Person, s.guardians = gail, []marketplace.Guardian{guardian}
+	size := func(l marketplace.SealLetter) int {
+		return len(l.Fields[marketplace.FieldLetterText] + l.Fields[marketplace.FieldConcernHeader] + l.Fields[marketplace.FieldConcernCopies])
+	}
+	for age, isDue := range map[marketplace.Date]bool{copyAfter - 1: false, copyAfter: true} {
+		s.raised.Age = age
+		random, filled := rand.New(rand.NewPCG(1, 2)), 0
+		for range 100 {
+			empty := coverLetter(random, s.guardians)
+			sent := withCopies(t.Context(), s, empty)
+			expect.Equal(t, []int{size(sent), len(sent.Keys)}, []int{size(empty), len(empty.Keys)})
+			if sent.Fields[marketplace.FieldConcernCopies] != "" {
+				filled++
+			}
+		}
+		expect.Equal(t, filled > 25, isDue, filled)
+	}
 }

@@ -98,13 +98,13 @@ func lossWords(l letterrows.Loss) string {
 		" If you know who raised the concern, contact them."
 }
 
-// Waiting counts the concerns that need the guardian's reply or will soon be deleted, and those that have recently gone.
+// Waiting counts the concerns that need the guardian's reply, and those that have recently gone.
 func (in *Inbox) Waiting(ctx context.Context, today marketplace.Date) (int, error) {
 	all, err := in.Concerns(ctx)
 	if err != nil {
 		return 0, err
 	}
 	lost, _, err := in.losses(ctx, all)
-	return len(filter(all, func(c Concern) bool { return c.ReplyDue != 0 || c.isEnding(today) })) +
+	return len(filter(all, func(c Concern) bool { return c.ReplyDue != 0 })) +
 		len(filter(lost, func(l letterrows.Loss) bool { return today <= l.Noticed+lossIsNewDays })), err
 }

@@ -108,16 +108,20 @@ func (c *Concern) About(forWriter bool) string {
 	if c.FromRemoved {
 		naming += "\nA computer that was used for this concern has since been removed. Someone other than its owner may have had it."
 	}
+	kept := "It is kept while it is open, and for 366 days after it is closed."
+	if c.State == Closed {
+		kept = "It will be deleted after " + c.KeptUntil().Long() + "."
+	}
 	return fmt.Sprintf("%s\nThis concern was written on a computer registered to %s. "+
-		"Other people may also use that computer.\n%s can read this concern.\nIt will be deleted after %s.",
-		naming, c.Computer, readers, marketplace.LetterKeptUntil(c.Written).Long())
+		"Other people may also use that computer.\n%s can read this concern.\n%s",
+		naming, c.Computer, readers, kept)
 }
 
 // NextStep tells the guardian what the concern is waiting for.
 func (c *Concern) NextStep() string {
 	switch {
 	case c.State == Closed:
-		return "Will be deleted after " + marketplace.LetterKeptUntil(c.Written).Long()
+		return "Will be deleted after " + c.KeptUntil().Long()
 	case c.ReplyDue != 0:
 		return "Reply by " + c.ReplyDue.Long()
 	}

@@ -66,6 +66,9 @@ func (t *tx) expire(ctx context.Context) error {
 			return err
 		}
 	}
+	if err := t.keepConcerns(ctx); err != nil {
+		return err
+	}
 	if err := t.hideExpired(ctx); err != nil {
 		return err
 	}

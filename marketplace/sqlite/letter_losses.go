@@ -96,14 +96,3 @@ func (a *asking) letterLosses(ctx context.Context, secrets [][32]byte) ([]letter
 		})
 	return all, err
 }
-
-// letterAuthor returns who wrote a letter, and whether its computer has been removed as from an earlier change. It
-// returns false for ok if someone else sealed it. A reissued letter names an earlier device of the same person.
-func (a *asking) letterAuthor(ref marketplace.Ref, sealer marketplace.DeviceID) (author marketplace.Actor, removed, ok bool) {
-	standing, author := a.sys.StandingOf(ref)
-	if d := a.sys.Devices[ref.Device]; d != nil {
-		author.Person = d.Person
-	}
-	d := a.sys.Devices[sealer]
-	return author, standing != marketplace.StandingMember, sealer == ref.Device || d != nil && d.Person == author.Person
-}

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/clockjump"
 	"settle.example/settle/marketplace/internal/letterrows"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
@@ -76,57 +77,69 @@ const (
 
 // OpenLetters returns the letters that the query's keys open. It writes no entry and stores no text.
 func (s *Store) OpenLetters(ctx context.Context, q letterrows.Query) (found []letterrows.Letter, err error) {
-	keys, err := keysFromSecrets(q.Secrets)
-	if err != nil {
-		return nil, err
-	}
-	var all []letterrows.Tried
-	var saving bool
+	var tried []letterrows.Tried
 	err = s.ask(ctx, func(a *asking) error {
 		if q.Losses != nil {
 			*q.Losses, err = a.letterLosses(ctx, q.Secrets)
-			return err
+		} else {
+			found, tried, err = a.findLetters(ctx, q)
 		}
-		var unrecorded int
-		if all, unrecorded, err = a.currentLetters(ctx, q); err != nil {
-			return err
-		}
-		if saving = q.Remember && unrecorded >= savedAfter; saving {
-			clear(q.Failed) // the record needs an answer for each entry, not for each id
-		}
-		var wanted []sealedLetter
-		for i, l := range all {
-			if len(keys) > 0 && !l.ForOthers && !q.Failed[l.Letter] || q.FileKeys[l.Letter] != nil {
-				wanted = append(wanted, sealedLetter{Tried: &all[i]})
-			}
-		}
-		for batch := range slices.Chunk(wanted, lettersAtOnce) {
-			opened, err := a.openLetters(ctx, slices.Clone(batch), keys, q)
-			if err != nil {
-				return err
-			}
-			found = append(found, opened...)
-		}
-		return nil
+		return err
 	})
-	if err != nil || !saving {
+	if err != nil || tried == nil {
 		return found, err
 	}
-	record, err := letterrows.SealTried(all, q.Secrets)
+	record, err := letterrows.SealTried(tried, q.Secrets)
 	if err == nil { // it only saves time, so a full disk must not hide a concern
 		_ = s.writeLazy(ctx, func(t *tx) error { return t.set(ctx, settingTried, record) })
 	}
 	return found, err
 }
 
-// currentLetters lists the letters that may not have expired, and counts those that the guardian's record lacks.
+// findLetters also returns the guardian's record of the letters tried, if that is due to be saved.
+func (a *asking) findLetters(ctx context.Context, q letterrows.Query) (found []letterrows.Letter, toSave []letterrows.Tried, err error) {
+	keys, err := keysFromSecrets(q.Secrets)
+	if err != nil {
+		return nil, nil, err
+	}
+	all, unrecorded, err := a.currentLetters(ctx, q)
+	if err != nil {
+		return nil, nil, err
+	}
+	if q.Remember && unrecorded >= savedAfter {
+		toSave = all
+		clear(q.Failed) // the record needs an answer for each entry, not for each id
+	}
+	var wanted []sealedLetter
+	for i, l := range all {
+		if len(keys) > 0 && !l.ForOthers && !q.Failed[l.Letter] || q.FileKeys[l.Letter] != nil {
+			wanted = append(wanted, sealedLetter{Tried: &all[i]})
+		}
+	}
+	for batch := range slices.Chunk(wanted, lettersAtOnce) {
+		opened, err := a.openLetters(ctx, slices.Clone(batch), keys, q)
+		if err != nil {
+			return nil, nil, err
+		}
+		found = append(found, opened...)
+	}
+	copies, err := a.copiedLetters(ctx, q)
+	return append(found, copies...), toSave, err
+}
+
+// currentLetters lists the letters that this computer may not have deleted, and counts those that the guardian's record lacks.
 func (a *asking) currentLetters(ctx context.Context, q letterrows.Query) (all []letterrows.Tried, unrecorded int, err error) {
 	var record string
 	if _, err := one(ctx, a, `SELECT value FROM setting WHERE key = ?`, []any{settingTried}, &record); err != nil {
 		return nil, 0, err
 	}
 	forOthers := letterrows.OpenTried(record, q.Secrets)
-	since := a.now - marketplace.Instant(marketplace.LetterKeptUntil(a.today)-a.today+2)*day
+	dates, err := readNote[clockjump.Dates](ctx, a.querier, settingDates)
+	if err != nil {
+		return nil, 0, err
+	}
+	lastExpiry := min(a.today, marketplace.Date(dates.What.Shown))
+	since := marketplace.Instant(lastExpiry-marketplace.LetterKept-2) * day
 	all, err = collect(ctx, a, "SELECT id, entry FROM letter WHERE at >= ? UNION ALL "+removedLetters, []any{since},
 		func(l *letterrows.Tried) []any { return []any{&l.Letter, &l.Entry} })
 	for i, l := range all {
@@ -159,27 +172,43 @@ func (a *asking) openLetters(ctx context.Context, batch []sealedLetter, keys []i
 			}
 			continue
 		}
-		e, _, err := entryAt(ctx, a.querier, l.Entry)
+		content := letterrows.Copy{ID: l.Letter, FileKey: l.opened.FileKey, Fields: map[marketplace.Field]string{}}
+		for field, value := range l.opened.Fields {
+			content.Fields[marketplace.Field(field)] = value
+		}
+		letter, err := a.letterAt(ctx, l.Entry, content)
 		if err != nil {
 			return nil, err
 		}
-		author, removed, ok := a.letterAuthor(e.entry.Ref, marketplace.DeviceID(l.opened.Author))
-		if !ok || a.today > marketplace.LetterKeptUntil(e.entry.Clock.Instant().Date()) {
-			continue
+		if a.isSealedBy(letter, marketplace.DeviceID(l.opened.Author)) {
+			found = append(found, letter)
 		}
-		letter := letterrows.Letter{
-			ID: l.Letter, Ref: e.entry.Ref, Clock: e.entry.Clock, Author: author, FileKey: l.opened.FileKey, Removed: removed,
-			Fields: map[marketplace.Field]string{},
-		}
-		for field, value := range l.opened.Fields {
-			letter.Fields[marketplace.Field(field)] = value
-		}
-		if letter.AuthorName, err = a.person(ctx, author.Person); err != nil {
-			return nil, err
-		}
-		found = append(found, letter)
 	}
 	return found, ctx.Err()
+}
+
+// letterAt adds what the log says about a letter.
+func (a *asking) letterAt(ctx context.Context, row int64, content letterrows.Copy) (letterrows.Letter, error) {
+	e, _, err := entryAt(ctx, a.querier, row)
+	if err != nil {
+		return letterrows.Letter{}, err
+	}
+	standing, author := a.sys.StandingOf(e.entry.Ref)
+	if d := a.sys.Devices[e.entry.Ref.Device]; d != nil {
+		author.Person = d.Person
+	}
+	name, err := a.person(ctx, author.Person)
+	return letterrows.Letter{
+		ID: content.ID, Fields: content.Fields, FileKey: content.FileKey,
+		Ref: e.entry.Ref, Clock: e.entry.Clock, Age: a.today - e.entry.Clock.Instant().Date(),
+		Author: author, AuthorName: name, Removed: standing != marketplace.StandingMember,
+	}, err
+}
+
+// isSealedBy is false if someone else sealed the letter. A reissued letter names an earlier device of the same person.
+func (a *asking) isSealedBy(l letterrows.Letter, sealer marketplace.DeviceID) bool {
+	d := a.sys.Devices[sealer]
+	return sealer == l.Ref.Device || d != nil && d.Person == l.Author.Person
 }
 
 // CountComputers returns how many computers belong to the system.

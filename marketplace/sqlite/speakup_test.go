@@ -199,7 +199,7 @@ func TestAConcernLooksLikeAMessage(t *testing.T) {
 	expect.Len(t, thread, 1)
 }
 
-func TestAConcernIsHandedOverOnlyByItsWriterAndExpires(t *testing.T) {
+func TestAConcernIsHandedOverOnlyByItsWriterAndItsLettersExpire(t *testing.T) {
 	w, ctx := newSpeakUpTrust(t), t.Context()
 	_, writer := w.raise()
 	w.clock.now = w.clock.now.AddDate(0, 0, 10)
@@ -226,8 +226,8 @@ func TestAConcernIsHandedOverOnlyByItsWriterAndExpires(t *testing.T) {
 	w.clock.runOn(t, 356, w.ward)
 	w.onlyConcern(writer)
 	w.clock.now = w.clock.now.AddDate(0, 0, 1)
-	_, err = speakup.ForGuardian(successor).Concern(ctx, id)
-	expect.Equal(t, marketplace.CodeOf(err), marketplace.NotFound)
+	expect.NoError(t, successor.Ripen(ctx))
+	expect.Equal(t, w.reads(speakup.ForGuardian(successor)), []string{concernText}, "it is still open")
 	expect.NoError(t, w.ward.Ripen(ctx))
 	boxes, _ := lettersInLog(t, w.ward)
 	expect.Len(t, boxes, 0)

@@ -120,12 +120,8 @@ func (c *conversation) draw(concern speakup.Concern, err error) {
 }
 
 func (c *conversation) statusBanners(concern speakup.Concern) []fyne.CanvasObject {
-	var ending []fyne.CanvasObject
-	if warning := concern.EndingWarning(marketplace.DateOf(c.s.desk.Now()), c.in.IsWriter()); warning != "" {
-		ending = append(ending, xwidget.NewBanner(xwidget.BannerWarning, "", warning))
-	}
 	info := func(text string) []fyne.CanvasObject {
-		return append(ending, xwidget.NewBanner(xwidget.BannerInfo, "", text))
+		return []fyne.CanvasObject{xwidget.NewBanner(xwidget.BannerInfo, "", text)}
 	}
 	switch {
 	case concern.State == speakup.Closed:

@@ -38,7 +38,7 @@ func (s *screen) showList() {
 			s.root.Refresh()
 		})
 	}
-	s.showView(v, xwidget.NewPageHeader("Concerns sent to you", "Check this page every working day. Concerns are deleted after 366 days.",
+	s.showView(v, xwidget.NewPageHeader("Concerns sent to you", "Check this page every working day. A concern is deleted 366 days after it is closed.",
 		s.leaveButton("Back to Speak up", s.showStart)), body)
 }
 
@@ -75,10 +75,6 @@ func (s *screen) concernRow(c speakup.Concern) fyne.CanvasObject {
 	start.MaxLines = 1
 	lines := xwidget.VBox(2, start, xwidget.NewText(xwidget.Muted, "Written on "+c.Written.Long()+". "+c.NextStep()+"."))
 	row, today := xwidget.Row(look.Space16, xwidget.Grow(lines)), marketplace.DateOf(s.desk.Now())
-	if warning := c.EndingWarning(today, false); warning != "" {
-		lines.Add(xwidget.NewText(xwidget.Body, warning))
-		row.Add(xwidget.NewTag(look.Warning, "Will soon be deleted"))
-	}
 	if c.ReplyDue != 0 && c.ReplyDue < today {
 		row.Add(xwidget.NewTag(look.Warning, "Reply overdue"))
 	}

@@ -12,13 +12,23 @@ type Query struct {
 	Remember bool
 	// FileKeys, if there are no Secrets, open one letter each.
 	FileKeys map[marketplace.ID][]byte
+	// Copies are returned with their authors and dates, even if they have expired, but not if they were erased.
+	Copies []Copy
 	// Losses, if not nil, asks instead for the letters that have gone from a guardian's computer. Secrets open their record.
 	Losses *[]Loss
 }
 
-// Letter is a decrypted letter that has not expired.
+// Copy is the content of a letter, which outlasts the letter while its concern does.
+type Copy struct {
+	ID      [16]byte                     `json:"i"`
+	Fields  map[marketplace.Field]string `json:"f"`
+	FileKey []byte                       `json:"k"`
+}
+
+// Letter is a decrypted letter.
 type Letter struct {
 	ID         marketplace.ID
+	Age        marketplace.Date // in days
 	Ref        marketplace.Ref
 	Clock      marketplace.Clock
 	Author     marketplace.Actor // when it was written
@@ -28,3 +38,6 @@ type Letter struct {
 	// Removed means that its computer was removed as from an earlier change. Author then has no roles.
 	Removed bool
 }
+
+// Copy returns the letter's content.
+func (l Letter) Copy() Copy { return Copy{l.ID, l.Fields, l.FileKey} }

@@ -23,9 +23,9 @@ func fourTrustsWithoutStars(t *testing.T, s *sqlite.Store) {
 	cover, err := p.Cover(t.Context(), assess.CoverMonths)
 	expect.NoError(t, err)
 	expect.Len(t, cover.Orgs, 4)
-	paper, err := p.BoardPaper(t.Context(), assess.PaperPeriod{})
+	paper, err := p.BoardPaper(t.Context(), assess.PaperPeriod{Months: 6})
 	expect.NoError(t, err)
-	expect.Equal(t, paper.Subtitle, "1 July 2026 to 30 September 2026")
+	expect.Equal(t, paper.Subtitle, "1 May 2026 to 31 October 2026")
 	for _, section := range cover.Report().Sections {
 		expect.Lacks(t, fmt.Sprint(section.Table), report.Star, section.Heading)
 	}

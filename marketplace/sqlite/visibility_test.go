@@ -46,7 +46,8 @@ var notQueries = strings.Fields(`Abandon Addresses Admission Admit Append Before
 	NoteReceipts NoteRemoved NoteSilent Owed OwnPhotos Part Proof Protection PutBlob PutPart
 	PutPhoto ReadRuns Rebuild RecentRemovals Recipients Recover RecoverFrom Redate Refused Reissue Renew RenewalDue Ripen Runs SaveAddresses SetPassphrase
 	SetSetting Setting SkipFlushes Standings Subscribe Used Vector Verify WrittenAgain FailedDuty Health Repair
-	Decrypted DoUnguarded Dump Project NoteBackup NoteAhead BackupPlanChanged`)
+	Decrypted DoUnguarded Dump Project NoteBackup NoteAhead BackupPlanChanged
+	BackUpUnencrypted CheckBackup LockRecovery UnlockRecovery ReleaseRecovery`)
 
 // aboutTheComputer are the queries that a removed computer still answers.
 var aboutTheComputer = strings.Fields("Audit ClockOff Computers Delivery Me Members Nodes Organisations Reference")

@@ -147,6 +147,12 @@ func (d *desk) warnTrust(x *incident, guest marketplace.ID, org string) {
 			d.copyForNewReaders(t, notes[:1], x.hidden)
 			return
 		}
+		// A coordinator who is kept from a correction would otherwise warn again after each withdrawal, for ever.
+		withdrawn := func(e *event) bool { return e.fields[fieldAct] == actWithdraw && e.fields.id(fieldGuests) == guest }
+		reopened := func(e *event) bool { return e.fields[fieldAct] == actReopen }
+		if slices.ContainsFunc(d.opened(t), withdrawn) && !slices.ContainsFunc(x.read, reopened) {
+			return
+		}
 	}
 	d.add(&thread{id: x.id, topic: marketplace.NoteIncident, org: org}, x.keptUntil(), x.hidden,
 		fields{fieldAct: actAvoid, fieldPerson: idLines(x.place()), fieldGuests: idLines(guest)})

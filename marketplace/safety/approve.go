@@ -254,6 +254,11 @@ func (c Approve) record(d *desk, person marketplace.ID) error {
 		return marketplace.Errorf(marketplace.NotAllowed, "Only a lead at %s or a coordinator can record checks for %s.",
 			marketplace.OrgLabel(p.Org), d.personName(person))
 	}
+	if c.OnlyNewer { // the approval would end the warning before anyone had read it
+		if alike := d.memberLookalikes(person); len(alike) > 0 {
+			return marketplace.Errorf(marketplace.Refused, "%s If they are different people, record the checks under People, then Approvals.", alike[0])
+		}
+	}
 	list, complete := d.checksOf(person)
 	if c.OnlyNewer && !complete {
 		return marketplace.Errorf(marketplace.Unavailable, "This computer cannot read the checks for %s yet. "+

@@ -18,6 +18,7 @@ import (
 	"settle.example/settle/marketplace/membermerge"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/rents"
+	"settle.example/settle/marketplace/safety"
 )
 
 // rule adds a command's cautions, given what it would write. There are no drafts if it would be refused.
@@ -91,6 +92,12 @@ func ruleFor(command marketplace.Command) rule {
 		return (*checker).redacting
 	case marketplace.MakeOffer, marketplace.ChangeOffer:
 		return (*checker).offering
+	case marketplace.AddAwaitedHost:
+		return func(c *checker, _ []marketplace.Draft) error { return c.admitting(nil, command.Room) }
+	case safety.Approve:
+		if !command.Withdraw {
+			return func(c *checker, _ []marketplace.Draft) error { return c.admitting(command.People) }
+		}
 	case marketplace.ErasePerson:
 		return func(c *checker, _ []marketplace.Draft) error { return c.erasing(command) }
 	case membermerge.Merge:

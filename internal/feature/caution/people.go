@@ -122,7 +122,7 @@ func (c *checker) warnAbout(people []marketplace.ID, rooms ...marketplace.ID) er
 	w, err := About(c, OfChoice(people, rooms...))
 	c.add(Acknowledge, Warnings{Open: w.Open}.Sentences()...)
 	c.found = append(c.found, Warnings{Notes: w.Notes}.List()...)
-	hosts, hostsErr := safety.CheckAwaitedHosts(c, rooms)
+	hosts, hostsErr := safety.CheckLookalikes(c, people, rooms)
 	c.add(CheckFirst, hosts.Alike...)
 	c.add(Read, hosts.Unchecked)
 	return errors.Join(err, hostsErr)

@@ -10,22 +10,32 @@ import (
 	"settle.example/settle/marketplace/written"
 )
 
-// A stop applies to a member, so it misses a room whose host is waiting to be added.
+// A stop applies to a member, so it misses a host who is waiting to be added, and anyone who signs up under another name.
 
-// AwaitedHosts is what to read before asking for such rooms.
-type AwaitedHosts struct {
-	Unchecked string   // if there are any
-	Alike     []string // for each stopped person who has a host's name, email or phone
+// Lookalikes is what to read before relying on such people.
+type Lookalikes struct {
+	Unchecked string   // if any host is waiting to be added
+	Alike     []string // for each stopped person who has someone's name, email or phone
 }
 
-// CheckAwaitedHosts compares the hosts of some rooms who are waiting to be added with the stops that the actor may know of.
-func CheckAwaitedHosts(v marketplace.View, rooms []marketplace.ID) (AwaitedHosts, error) {
-	if _, ok := marketplace.HelpIndexOf(v).(safetyrows.Index); !ok || !isStaff(v.Actor()) || len(rooms) == 0 {
-		return AwaitedHosts{}, nil
+// CheckLookalikes compares some people, and the hosts of some rooms, with the stops that the actor may know of.
+func CheckLookalikes(v marketplace.View, people, rooms []marketplace.ID) (Lookalikes, error) {
+	if _, ok := marketplace.HelpIndexOf(v).(safetyrows.Index); !ok || !isStaff(v.Actor()) {
+		return Lookalikes{}, nil
 	}
-	return withDesk(v, func(d *desk) (found AwaitedHosts, _ error) {
+	return withDesk(v, func(d *desk) (found Lookalikes, _ error) {
+		for _, person := range people {
+			found.Alike = with(found.Alike, d.memberLookalikes(person)...)
+		}
+		if len(rooms) == 0 {
+			return found, nil
+		}
 		for _, row := range d.rooms(safetyrows.RoomFilter{IDs: rooms}) {
-			if !row.Host.IsZero() || row.Supply != marketplace.SupplyHome || d.stops().covers(row) {
+			if row.Supply != marketplace.SupplyHome || d.stops().covers(row) {
+				continue
+			}
+			if !row.Host.IsZero() {
+				found.Alike = with(found.Alike, d.memberLookalikes(row.Host)...)
 				continue
 			}
 			host := d.awaitedHost(row.ID)
@@ -34,15 +44,39 @@ func CheckAwaitedHosts(v marketplace.View, rooms []marketplace.ID) (AwaitedHosts
 			}
 			found.Unchecked = "The host has not been added to Settle yet, so nobody has checked whether placements with them are stopped. " +
 				"Ask a coordinator before you book the room."
-			for _, s := range d.stops().all {
-				if same := d.sharedDetails(host, s); len(same) > 0 {
-					found.Alike = with(found.Alike, "Placements with "+d.keptName(s.subject(), s.name)+" are stopped, and the host of "+
-						d.roomTitle(row.ID)+" has the same "+plural.And(same)+". Speak to a coordinator first. Do not mention this to the host.")
-				}
-			}
+			found.Alike = with(found.Alike, d.lookalikes("the host of "+d.roomTitle(row.ID), host)...)
 		}
 		return found, nil
 	})
+}
+
+// memberLookalikes applies until a member is approved, which shows that someone has checked who they are. Colleagues can
+// share a ward's phone, so this stops nobody. For a shared name, see stopNamesakes.
+func (d *desk) memberLookalikes(person marketplace.ID) []string {
+	if len(d.stops().all) == 0 || d.sys.Persons[person] == nil || person == d.me.Person || d.stops().people[person] {
+		return nil
+	}
+	if ends := d.approvalEnds(d.merges().Kept(person)); max(ends.host, ends.volunteer, ends.driver) > d.now {
+		return nil
+	}
+	contact, err := marketplace.ContactOf(d.View, person)
+	d.found(err)
+	return d.lookalikes(d.personName(person), marketplace.RoomContact{Email: contact.Email, Phone: contact.Phone})
+}
+
+// lookalikes returns a sentence for each stop whose subject shares any of someone's details.
+func (d *desk) lookalikes(who string, details marketplace.RoomContact) (all []string) {
+	advice := "Speak to a coordinator first."
+	if d.isCoordinator() {
+		advice = "If this is the same person, stop these placements too."
+	}
+	for _, s := range d.stops().all {
+		if same := d.sharedDetails(details, s); len(same) > 0 {
+			all = append(all, "Placements with "+d.keptName(s.subject(), s.name)+" are stopped, and "+who+" has the same "+
+				plural.And(same)+". "+advice+" Do not mention this to either of them.")
+		}
+	}
+	return all
 }
 
 func (d *desk) awaitedHost(room marketplace.ID) (host marketplace.RoomContact) {

@@ -272,6 +272,14 @@ func (RoomDeclared) Kind() string { return "room.declared" }
 // Version implements [Fact].
 func (RoomDeclared) Version() uint { return 1 }
 
+// Declared returns the current declaration, or zero if there is none.
+func (r *Room) Declared() Declaration {
+	if len(r.Declarations) == 0 {
+		return Declaration{}
+	}
+	return r.Declarations[len(r.Declarations)-1]
+}
+
 // declare folds a declaration.
 func (r *Room) declare(d Declaration, on Date) (Outcome, string) {
 	if d.check(r.Facts.Supply, on) != nil {

@@ -212,6 +212,7 @@ func (f *roomFold) change(e *Entry, actor Actor, next *RoomFacts, on Date) (Outc
 	}
 	r.Sealed = append(r.Sealed, e.Ref)
 	r.ConfirmedOn = max(r.ConfirmedOn, on)
+	f.noteClaims()
 	return Applied, ""
 }
 

@@ -1,6 +1,9 @@
 package marketplace
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // GuestLeft takes one guest off a shared booking, which continues for the others. It is attached to its room and changes
 // neither the calendar nor the rent, so older versions agree about both. A guest's newest entry counts.
@@ -80,11 +83,39 @@ type roomFit struct {
 	outcode   string
 	household Ref
 	commutes  []Commute
+	said      roomClaims
+}
+
+// roomClaims is what a guest may have been told about a room.
+type roomClaims struct {
+	features    Features
+	ownBathroom bool
+	bed         Bed
+	shared      Shared
+	premises    Premises
 }
 
 func (r *Room) fit() roomFit {
 	f := &r.Facts
-	return roomFit{f.Guests, f.Features, f.Bathroom, f.Household.Adults, f.Outcode, r.householdEdit, r.Commutes}
+	said := roomClaims{f.Features, f.Bathroom == BathroomPrivate, f.Bed, f.Shared, r.Declared().Premises}
+	return roomFit{f.Guests, f.Features, f.Bathroom, f.Household.Adults, f.Outcode, r.householdEdit, r.Commutes, said}
+}
+
+// noteClaims adds what a listing has gained to its bookings so far, because a pack can be sent at any time.
+func (f *roomFold) noteClaims() {
+	now := f.room.fit().said
+	add := func(to *roomClaims) {
+		to.features |= now.features
+		to.ownBathroom = to.ownBathroom || now.ownBathroom
+		to.bed, to.shared = cmp.Or(to.bed, now.bed), cmp.Or(to.shared, now.shared)
+	}
+	for _, b := range f.bookings {
+		add(&b.fit.said)
+	}
+	for briefing, fit := range f.fits {
+		add(&fit.said)
+		f.fits[briefing] = fit
+	}
 }
 
 // noteFit remembers the listing as it is at a briefing, because bookings are folded after all changes to the listing.

@@ -186,14 +186,6 @@ func ParsePremises(code string) Premises {
 // it is not the main one.
 func (p Premises) RentARoom() bool { return p == MainHome || p == PremisesUnknown }
 
-// Declared returns the current declaration, or zero if there is none.
-func (r *Room) Declared() Declaration {
-	if len(r.Declarations) == 0 {
-		return Declaration{}
-	}
-	return r.Declarations[len(r.Declarations)-1]
-}
-
 // PremisesOn returns what the room was part of on a day.
 func (r *Room) PremisesOn(on Date) Premises {
 	for _, d := range slices.Backward(r.Declarations) {

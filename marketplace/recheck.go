@@ -49,10 +49,11 @@ func (r *Room) Objections(v View, b *Booking) (all []Objection, _ error) {
 	}
 	journeys, errJourneys := p.newJourneys(v, b)
 	company, errCompany := p.newCompany(v, b)
-	if err := cmp.Or(errJourneys, errCompany); err != nil {
+	changes, errChanges := r.changesOfHome(v, b)
+	if err := cmp.Or(errJourneys, errCompany, errChanges); err != nil {
 		return nil, err
 	}
-	all = slices.Concat(all, r.changesOfHome(b), journeys, company, b.leavingEarly(v))
+	all = slices.Concat(all, changes, journeys, company, b.leavingEarly(v))
 	if c := b.overwritten(); c != nil {
 		words := "2 changes of dates were agreed on different computers. The booking has the older one (" + b.Dates.String() +
 			"). The newer one was " + c.Facts.Dates.String() + ". Ask the host which is right."
@@ -88,23 +89,6 @@ func (b *Booking) resignation(v View) []Objection {
 	}
 	words := strings.TrimSpace("They left the trust on " + a.LeftOn().Long() + ". " + a.NextHome().LeavingWarning())
 	return []Objection{{Cause: CauseLeaving, Words: words, key: "resigned " + a.LeftOn().String()}}
-}
-
-// changesOfHome returns what would not stop a new booking, but is not what the guest was told.
-func (r *Room) changesOfHome(b *Booking) (all []Objection) {
-	then, now := b.fit, r.fit()
-	if b.State == StateRequested {
-		return nil
-	}
-	if then.outcode != "" && now.outcode != then.outcode {
-		words := "The room’s address has changed from " + then.outcode + " to " + now.outcode + ". Tell the guest and their driver."
-		all = append(all, Objection{Cause: CauseChanged, Words: words, key: "outcode " + now.outcode})
-	}
-	if then.adults > 0 && now.adults > then.adults {
-		words := "More adults now live in the home. Tell the guest, and ask whether the household needs new checks."
-		all = append(all, Objection{Cause: CauseChanged, Words: words, key: fmt.Sprint("adults ", now.adults)})
-	}
-	return all
 }
 
 func (r *Room) toRecheck(b *Booking) fit.Findings {

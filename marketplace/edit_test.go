@@ -76,9 +76,9 @@ func TestAMergeThatIsNotValidLeavesTheLaterChange(t *testing.T) {
 func TestTwoComputersOneHome(t *testing.T) {
 	w := markettest.NewWorld(t)
 	two, id := w.Founder.Second(), w.Founder.Home()
-	whileApart(w, w.Founder, two, marketplace.ChangeHome{Home: id, LodgerLimit: 2, Address: "2 Mill Lane"}, marketplace.ChangeHome{Home: id, LodgerLimit: 1})
+	whileApart(w, w.Founder, two, marketplace.ChangeHome{Home: id, LodgerLimit: 2, Address: "2 Oak Road"}, marketplace.ChangeHome{Home: id, LodgerLimit: 1})
 	h := w.Home(id)
-	if opened, _ := two.View().Opened(h.Last); opened[marketplace.FieldAddress] != "2 Mill Lane" || h.Facts.LodgerLimit != 1 || replacedIn(h.Merged) != nil {
+	if opened, _ := two.View().Opened(h.Last); opened[marketplace.FieldAddress] != "2 Oak Road" || h.Facts.LodgerLimit != 1 || replacedIn(h.Merged) != nil {
 		t.Errorf("%v for %d, told of %q", opened, h.Facts.LodgerLimit, replacedIn(h.Merged))
 	}
 }

@@ -22,18 +22,21 @@ func (b *batchView) followAddress(h *Home, address string) error {
 	if err != nil {
 		return err
 	}
-	leavesDistrict := func(r *Room) bool { return r.Facts.at(address).Outcode != r.Facts.Outcode }
-	moved := !house.Same(was, address)
-	if was == "" { // this computer cannot read it
-		moved = slices.ContainsFunc(rooms, leavesDistrict)
+	// A lead who cannot read a host's address may not change their rooms either, so only the visit is at stake.
+	unchecked := was == "" && host != b.Actor().Person
+	mayChange := func(r *Room) bool { return r.MayChange(b.System(), b.Actor(), DateOf(b.Now())) }
+	moved := slices.ContainsFunc(rooms, func(r *Room) bool { return r.leavesDistrict(address) })
+	if slices.ContainsFunc(rooms, mayChange) || !unchecked && !host.IsZero() {
+		if moved, err = isMove(b, was, address, rooms...); err != nil {
+			return err
+		}
 	}
-	unchecked := was == "" && host != b.Actor().Person // a host who has lost their computer is asked for the same address
 	if !host.IsZero() && (unchecked || moved) {
 		b.take([]Draft{{Fact: &HomeMoved{Home: h.ID}}})
 	}
 	correctsDistrict := house.Outcode(was) != house.Outcode(address)
 	for _, r := range rooms {
-		if !moved && (!correctsDistrict || !leavesDistrict(r)) {
+		if !moved && (!correctsDistrict || !r.leavesDistrict(address)) {
 			continue
 		}
 		if err := b.claimToMove(r); err != nil {
@@ -90,7 +93,7 @@ func (b *batchView) roomsAt(home, host ID) ([]ID, error) {
 // leavesHouse reports whether a change puts a room into another house. An organisation's room stays in its building, so its
 // address is only ever corrected.
 func (c ChangeRoom) leavesHouse(v View, r *Room) (bool, error) {
-	if c.homeMoved || c.undoesMove || c.Facts.Home == r.Facts.Home || r.Facts.OfOrganisation() {
+	if c.homeMoved || c.undoesMove || c.Facts.Home == r.Facts.Home || r.Facts.Home.IsZero() || r.Facts.OfOrganisation() {
 		return c.homeMoved, nil
 	}
 	was, err := r.address(v)
@@ -98,7 +101,10 @@ func (c ChangeRoom) leavesHouse(v View, r *Room) (bool, error) {
 		return false, err
 	}
 	is, err := (&Room{Facts: c.Facts}).address(v)
-	return was != "" && is != "" && !house.Same(was, is), err
+	if is == "" {
+		return false, err
+	}
+	return isMove(v, was, is, r)
 }
 
 // relocate makes a change that moves a room. Another house has none of the old one's safety checks, permission, journeys or way
@@ -175,12 +181,18 @@ func (b *batchView) readdress(r *Room, owner ID, address string) (facts RoomFact
 	if !facts.Home.IsZero() {
 		facts = facts.at(address)
 	}
-	if was != "" && !r.HostPerson().IsZero() && house.Same(was, address) {
+	moved := false
+	if !facts.Home.IsZero() && !r.Facts.OfOrganisation() {
+		if moved, err = isMove(b, was, address, r); err != nil {
+			return facts, err
+		}
+	}
+	if !facts.Home.IsZero() && !r.HostPerson().IsZero() && !moved {
 		return facts, b.decide(ChangeHome{Home: facts.Home, Address: address, Was: &HomeRow{}})
 	}
 	added := SubjectOf(b.Next(0))
 	facts.Home, err = b.homeFor(&r.Facts, owner, address)
-	if was != "" && facts.Home == added && !r.Facts.OfOrganisation() { // a visit may have been recorded before the room had any home
+	if !r.Facts.Home.IsZero() && facts.Home == added && !r.Facts.OfOrganisation() { // a visit may have been recorded before the room had any home
 		b.take([]Draft{{Fact: &HomeMoved{Home: added}}})
 	}
 	return facts, err

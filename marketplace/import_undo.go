@@ -275,7 +275,7 @@ func (u *undoing) address(v View) ([]Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	return ChangeHome{Home: u.id, Address: opened[FieldAddress], Was: &HomeRow{}}.Decide(v)
+	return SayIfMoved{Command: ChangeHome{Home: u.id, Address: opened[FieldAddress], Was: &HomeRow{}}, Moved: false, IfUnsure: true}.Decide(v)
 }
 
 // room restores the rent first, as an import does, then the listing, and unblocks the nights that the import blocked.

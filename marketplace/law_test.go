@@ -81,7 +81,8 @@ func TestSafetyChecksAreAskedOnlyWhereTheyAreNeeded(t *testing.T) {
 		{"a report of four years", marketplace.SharedNo, marketplace.RoomSafety{NoGas: true, Electrical: on - 4*365}, true},
 	} {
 		facts.Shared, c.safety.VouchedBy, c.safety.SmokeAlarm = c.shared, "Ward manager", on
-		if _, err := m.host.Try(marketplace.ChangeRoom{Room: m.room, Facts: facts, Safety: &c.safety}); (err == nil) != c.live {
+		listing := marketplace.ListRoom{Facts: facts, Words: marketplace.RoomWords{Title: "Garden room"}, Safety: c.safety, Week: 9000, Live: true}
+		if _, err := m.host.Try(listing); (err == nil) != c.live {
 			t.Errorf("%s: %v", c.name, err)
 		}
 	}

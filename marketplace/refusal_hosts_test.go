@@ -29,11 +29,15 @@ var roomRefusals = refusals{
 		s.no(s.driver, m.AddHome{OfOrganisation: true, LodgerLimit: 1, Address: "2 Mill Lane"}).by(s.lead)
 	},
 	"can change this home": func(s *refusal) {
-		s.no(s.driver, m.ChangeHome{Home: s.Room(s.room).Facts.Home, LodgerLimit: 1, Address: "2 Mill Lane"}).by(s.host, s.hostsLead())
+		s.no(s.driver, m.ChangeHome{Home: s.Room(s.room).Facts.Home, LodgerLimit: 1, Address: "1 Mill Lane"}).by(s.host, s.hostsLead())
 	},
 	"Enter the address again": func(s *refusal) {
 		home := s.Room(s.room).Facts.Home
 		s.no(s.hostsLead(), m.ChangeHome{Home: home, LodgerLimit: 1}).may(s.who, m.ChangeHome{Home: home, LodgerLimit: 1, Address: "2 Mill Lane"})
+	},
+	"Save it as a move": func(s *refusal) {
+		move := m.GiveAddress{Home: s.Room(s.room).Facts.Home, Address: "9 Oak Road"}
+		s.no(s.host, m.SayIfMoved{Command: move}).may(s.host, m.SayIfMoved{Command: move, Moved: true})
 	},
 	"Ask them to transfer the calendar": func(s *refusal) {
 		lead := s.hostsLead()

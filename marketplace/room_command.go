@@ -64,7 +64,7 @@ func (c ListRoom) Decide(v View) ([]Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	safety, err := c.Safety.fields(report, today)
+	safety, err := c.Safety.fields(today)
 	if err != nil {
 		return nil, err
 	}
@@ -75,7 +75,7 @@ func (c ListRoom) Decide(v View) ([]Draft, error) {
 		}
 	}
 	if c.Live {
-		if err := facts.checkLive(c.Week); err != nil {
+		if err := cmp.Or(c.Safety.CheckAge(report, today), facts.checkLive(c.Week)); err != nil {
 			return nil, err
 		}
 	}
@@ -251,7 +251,7 @@ func (c ChangeRoom) change(v View, r *Room, standing map[Field]string) ([]Draft,
 		}
 	}
 	if c.Safety != nil {
-		if safety, err = c.Safety.fields(facts.NeedsElectricalReport(declared.Premises), today); err != nil {
+		if safety, err = c.Safety.fields(today); err != nil {
 			return nil, err
 		}
 		blank(safety, FieldVouchedBy, FieldGasSafety, FieldSmokeAlarm, FieldCOAlarm, FieldElectrical)

@@ -27,6 +27,7 @@ type ImportRoom struct {
 
 	Owner        ID     // the member whose room it is; zero keeps the current one
 	Address      string // sealed in a home, which rooms at one address share
+	Moved        Switch // answers an [AddressQuestion]
 	Email, Phone string // for a room whose host is not a member; sealed
 	// HostName, also sealed, asks for that host to be added, and HostVolunteers as a volunteer too. See [AddAwaitedHost].
 	HostName       string
@@ -42,6 +43,8 @@ type ImportRoom struct {
 	Checks   RoomSafety
 	Declared Declaration
 	Renew    bool // except that later dates in Checks do
+	// Corrected has the dates of the gas and electrical checks that replace later ones. Unlike Checks, they may have expired.
+	Corrected RoomSafety
 
 	Commutes []Commute // the answers for other workplaces stay
 
@@ -70,6 +73,9 @@ func (c ImportRoom) Decide(v View) ([]Draft, error) {
 	}
 	if err != nil {
 		return nil, err
+	}
+	if c.Moved != SwitchKept {
+		v = answeredView{View: v, moved: c.Moved == SwitchOn}
 	}
 	b := newBatchView(v) // for the home, which comes before its room
 	var drafts []Draft
@@ -228,15 +234,16 @@ func (c ImportRoom) fillAnswers(v View, r *Room, change *ChangeRoom) error {
 	declared.Consents = declared.Consents || c.Declared.Consents && r.Facts.Pending
 	change.Declared = &declared
 	consents := c.Declared.Consents || declared.Consents && r.Owner.IsZero() && !c.Owner.IsZero() // given before it had a host
-	if !r.Facts.Pending && !c.Renew || c.Checks == (RoomSafety{}) && !consents {
+	if c.Corrected == (RoomSafety{}) && (!r.Facts.Pending && !c.Renew || c.Checks == (RoomSafety{}) && !consents) {
 		return nil
 	}
 	was, err := r.safetyAnswers(v)
 	is, row := was, c.Checks
 	for i, date := range is.dates() {
-		if date.IsZero() || c.Renew {
+		if date.IsZero() && r.Facts.Pending || c.Renew {
 			*date = max(*date, *row.dates()[i])
 		}
+		*date = cmp.Or(*c.Corrected.dates()[i], *date)
 	}
 	if consents && !cmp.Or(c.Owner, r.Owner).IsZero() {
 		is.VouchedBy = cmp.Or(was.VouchedBy, VouchedByTrust)
@@ -390,7 +397,7 @@ func (c ImportRoom) CompareChecks(v View, r *Room) (newer, kept bool) {
 		saved := *was.dates()[i]
 		fillsGap := saved.IsZero() && r.Facts.Pending
 		newer = newer || *listed > saved && !fillsGap
-		kept = kept || !listed.IsZero() && *listed < saved
+		kept = kept || !listed.IsZero() && *listed < saved && c.Corrected.dates()[i].IsZero()
 	}
 	if !r.Facts.Host.IsZero() { // the host manages the room
 		return false, newer || kept

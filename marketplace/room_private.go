@@ -142,7 +142,8 @@ func (s RoomSafety) guards(report bool) (g Guards) {
 	return g
 }
 
-// CheckAge refuses a gas check that has run out, and an electrician's report likewise where one is needed.
+// CheckAge refuses a gas check that has run out, and an electrician's report likewise where one is needed. It only applies to
+// publishing, so that a wrong date can always be corrected.
 func (s RoomSafety) CheckAge(report bool, today Date) error {
 	if until := s.until(false); !until.IsZero() && until < today {
 		return Errorf(Invalid, "The gas check on %s was more than a year ago. A Gas Safe registered engineer must do a "+
@@ -154,7 +155,7 @@ func (s RoomSafety) CheckAge(report bool, today Date) error {
 	return nil
 }
 
-func (s RoomSafety) fields(report bool, today Date) (map[Field]string, error) {
+func (s RoomSafety) fields(today Date) (map[Field]string, error) {
 	fields, err := tidyAll(fieldText{"name of who vouches", s.VouchedBy, MaxName, FieldVouchedBy})
 	if err != nil {
 		return nil, err
@@ -178,7 +179,7 @@ func (s RoomSafety) fields(report bool, today Date) (map[Field]string, error) {
 		}
 		fields[item.field] = item.date.String()
 	}
-	return fields, s.CheckAge(report, today)
+	return fields, nil
 }
 
 // readers returns the readers of the listing's sealed fields: the host or, without one, the organisation's leads.

@@ -13,20 +13,26 @@ import (
 
 // confirm asks a question, and refuses unless the answer is yes.
 func (e *env) confirm(question, refusal string) error {
-	e.say("%s Type yes or no.", question)
+	answer, err := e.readAnswer(question + " Type yes or no.")
+	if err != nil || answer == "yes" {
+		return err
+	}
+	return marketplace.Errorf(marketplace.Refused, "%s", refusal)
+}
+
+// readAnswer returns the line that is typed after a question, in lower case.
+func (e *env) readAnswer(question string) (string, error) {
+	e.say("%s", question)
 	typed := make(chan string, 1)
 	go func() { // so that Ctrl+C ends the wait
-		answer, _ := bufio.NewReader(os.Stdin).ReadString('\n') // no answer means no
-		typed <- strings.TrimSpace(answer)
+		answer, _ := bufio.NewReader(os.Stdin).ReadString('\n') // the input may end without an answer
+		typed <- strings.ToLower(strings.TrimSpace(answer))
 	}()
 	select {
 	case <-e.ctx.Done():
-		return e.ctx.Err()
+		return "", e.ctx.Err()
 	case answer := <-typed:
-		if strings.EqualFold(answer, "yes") {
-			return nil
-		}
-		return marketplace.Errorf(marketplace.Refused, "%s", refusal)
+		return answer, nil
 	}
 }
 

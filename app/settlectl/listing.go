@@ -337,6 +337,7 @@ func (c *listingReconfirmCmd) Run(e *env) error {
 type listingClaimCmd struct {
 	roomArg
 	Home string `placeholder:"HOME" help:"The ID of the home. You can enter just the first 6 characters. Leave this out if there is only one home."`
+	movedFlags
 }
 
 // Run claims it.
@@ -350,7 +351,7 @@ func (c *listingClaimCmd) Run(e *env) error {
 		if home.IsZero() {
 			claim = roomoffer.Claim{Room: id}
 		}
-		if _, err := e.do(s, claim); err != nil {
+		if err := c.do(e, s, claim); err != nil {
 			return err
 		}
 		return e.printListingState(s, id, e.caution)

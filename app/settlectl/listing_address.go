@@ -15,6 +15,35 @@ type listingAddressCmd struct {
 	Home      string   `xor:"which" placeholder:"HOME" help:"The ID of the home. You can enter just the first 6 characters. Leave this out if there is only one home."`
 	Room      []string `xor:"which" placeholder:"ROOM" help:"The IDs of the rooms at this address, separated by commas."`
 	forFlag
+	movedFlags
+}
+
+// movedFlags say what a new address means.
+type movedFlags struct {
+	Correction bool `xor:"moved" help:"It is the same home, and its checks still count. Settle needs this or --moved if it cannot tell, as with another flat or house number."`
+	Moved      bool `xor:"moved" help:"It is another home."`
+}
+
+// do runs a command that may change an address. If that needs an answer which the flags lack, it asks anyone who is there.
+func (f movedFlags) do(e *env, s *sqlite.Store, c marketplace.Command) error {
+	if !f.Correction && !f.Moved {
+		_, err := e.do(s, c)
+		question := marketplace.AddressQuestionIn(err)
+		if question == nil {
+			return err
+		}
+		answer := ""
+		if e.isAttended() {
+			if answer, err = e.readAnswer(question.Error() + " Type correction or moved."); err != nil {
+				return err
+			}
+		}
+		if f.Moved = answer == "moved"; !f.Moved && answer != "correction" {
+			return marketplace.Errorf(marketplace.Refused, "%s Add --correction if it is, or --moved if it is another home.", question).On("address")
+		}
+	}
+	_, err := e.do(s, marketplace.SayIfMoved{Command: c, Moved: f.Moved})
+	return err
 }
 
 // Run saves it.
@@ -23,7 +52,7 @@ func (c *listingAddressCmd) Run(e *env) error {
 		give := marketplace.GiveAddress{Address: c.Address, Phone: c.Phone, DoorNotes: c.DoorNotes}
 		err := c.choose(e, s, &give)
 		if err == nil {
-			_, err = e.do(s, give)
+			err = c.do(e, s, give)
 		}
 		if err == nil && give.Home.IsZero() {
 			var d marketplace.RoomDetail

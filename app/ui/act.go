@@ -72,6 +72,10 @@ func (s *Shell) try(c marketplace.Command, toast string, done func(marketplace.R
 		receipt, err := s.o.Store.Do(ctx, c)
 		LogFailure(c, err)
 		s.o.Work.Deliver(func() {
+			if q := marketplace.AddressQuestionIn(err); q != nil {
+				s.askIfMoved(pendingAct{c, toast, done, failed}, q)
+				return
+			}
 			if err != nil {
 				failed(err)
 				return

@@ -57,7 +57,7 @@ func (p *Plan) dropOldValues(ctx context.Context, store Doer, rows []row) (kept 
 					continue
 				}
 				if r.record = id; err == nil && !id.IsZero() {
-					err = cmp.Or(p.dropGuesses(v, r), p.dropOld(p.memory.Row(v, r.about, r.answered), id, r))
+					err = cmp.Or(p.dropGuesses(v, r), p.dropOld(v, p.memory.Row(v, r.about, r.answered), id, r))
 				}
 				if err != nil {
 					return err
@@ -146,7 +146,7 @@ func (p *Plan) dropGuesses(v marketplace.View, r *row) error {
 }
 
 // dropOld leaves the row without a command if it must change nothing.
-func (p *Plan) dropOld(past *reimport.Row, id marketplace.ID, r *row) (err error) {
+func (p *Plan) dropOld(v marketplace.View, past *reimport.Row, id marketplace.ID, r *row) (err error) {
 	name := r.name
 	switch c := r.command.(type) {
 	case marketplace.ImportPerson:
@@ -163,6 +163,9 @@ func (p *Plan) dropOld(past *reimport.Row, id marketplace.ID, r *row) (err error
 		past.CorrectsImports = r.titled != nil && r.titled.wasSwapped
 		stored, err = past.Room(id, &c, p.Reading.all["max_nights"]+p.mapping.cell(r.source, "max_nights") != "")
 		r.command, name = c, stored.Title
+		if c.Address != "" && c.Address != stored.Address {
+			p.askIfMoved(v, r)
+		}
 		p.buildings.compare(r, stored)
 		p.cautionPublished(r.source, stored.Title, c.Words.Description)
 	case marketplace.ImportOffer:

@@ -287,7 +287,8 @@ func TestDoubtAboutWhoIsWhoIsShown(t *testing.T) {
 		"no room now":    {"form", hosts + emrys + room, hosts + emrys + room + "\n" + emrys + ",Buddy,,,", "Line 3: Emrys Twice has not offered a room in this answer", 1},
 		"no room at all": {"form", "", hosts + emrys + room + "\n" + emrys + ",Buddy,,,", "replaced by a later answer from the same person", 0},
 		"another hall":   {"rooms", hall + "1,Larch House,GU2 7XX,90\n2,Larch House,GU2 7XX,90", hall + "2,Rowan House,GU2 7XX,80\n3,Rowan House,GU2 7XX,80", "Line 2: “Room 2, GU2” is already in Settle with the address “Larch House, GU2 7XX”", 2},
-		"one correction": {"rooms", hall + "1,Larch House,GU2 7XX,90\n2,Larch House,GU2 7XX,90", hall + "1,Larch House,GU2 7XX,90\n2,Larch Annexe,GU2 7XX,90", "Settle has assumed it is the same room", 2},
+		"one correction": {"rooms", hall + "1,Larch House,GU2 7XX,90\n2,Larch House,GU2 7XX,90", hall + "1,Larch House,GU2 7XX,90\n2,Larch Annexe,GU2 7XX,90", "Line 3: Settle cannot tell whether “Larch Annexe, GU2 7XX” is the same home", 2},
+		"one move":       {"rooms", hall + "1,Larch House,GU2 7XX,90\n2,Larch House,GU2 7XX,90", hall + "1,Larch House,GU2 7XX,90\n2,Larch Annexe,GU2 9AB,90", "Settle has assumed it is the same room", 2},
 		"listed twice":   {"arrivals", "", recruits + "Mina Rao,mina@example.org,15/05/2027", "Line 3: Mina Rao is also on line 2", 0},
 	} {
 		t.Run(name, func(t *testing.T) {

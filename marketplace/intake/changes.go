@@ -65,9 +65,9 @@ func (w watched) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 		w.row.lacks = append(w.row.lacks, packLacks(facts, &c)...)
 		w.row.unanswered = unanswered(facts, &c)
 		w.row.hidden = staysHidden(v, w.row.record, len(drafts) > 0)
-		if r, err := v.Room(w.row.record); err == nil && changesHouse(v, r, c.Address) {
+		if r, err := v.Room(w.row.record); err == nil && changesHouse(v, r, &c) {
 			w.row.lacks = append(w.row.lacks, movedHouse)
-		} else if err == nil && c.Checks != (marketplace.RoomSafety{}) {
+		} else if err == nil && cmp.Or(c.Checks, c.Corrected) != (marketplace.RoomSafety{}) {
 			w.row.compareChecks(v, r, &c)
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/house"
 	"settle.example/settle/marketplace/internal/reimport"
 )
 
@@ -100,7 +101,7 @@ type buildings struct {
 type movedRoom struct {
 	source          *Row
 	title, from, to string
-	numbered        bool
+	numbered, asked bool
 }
 
 func (b *buildings) compare(r *row, stored reimport.StoredRoom) {
@@ -108,10 +109,11 @@ func (b *buildings) compare(r *row, stored reimport.StoredRoom) {
 	was, is := foldedWords(stored.Address), foldedWords(c.Address)
 	switch {
 	case len(was) == 0 || len(is) == 0:
-	case shared(was, is) == len(was) || shared(is, was) == len(is): // perhaps with a postcode or town added
+	case house.IsSame(stored.Address, c.Address), c.Moved != marketplace.SwitchKept,
+		shared(was, is) == len(was) || shared(is, was) == len(is): // perhaps with a hall's block or street added
 		b.confirmed++
 	default:
-		b.moved = append(b.moved, movedRoom{r.source, stored.Title, stored.Address, c.Address, c.Number != ""})
+		b.moved = append(b.moved, movedRoom{r.source, stored.Title, stored.Address, c.Address, c.Number != "", r.askedIfMoved})
 	}
 }
 
@@ -122,11 +124,13 @@ func (p *Plan) checkAddresses(known bool) error {
 	say := func(m movedRoom) string {
 		return fmt.Sprintf("“%s” is already in Settle with the address “%s”, but this list shows “%s”.", m.title, m.from, m.to)
 	}
-	if !known && 2*len(moved) > p.Updated+p.Unchanged && (len(p.table.Rows) > 1 || moved[0].numbered) {
+	assumed := slices.DeleteFunc(slices.Clone(moved), func(m movedRoom) bool { return m.asked })
+	matched := p.Updated + p.Unchanged + len(moved) - len(assumed) // with the rows that wait for an answer
+	if !known && 2*len(moved) > matched && (len(p.table.Rows) > 1 || moved[0].numbered) {
 		return marketplace.Errorf(marketplace.Refused, "Line %d: %s %s If the old address was wrong, change it on the Our rooms page first.",
 			moved[0].source.Line, say(moved[0]), howToNameList)
 	}
-	for _, m := range moved {
+	for _, m := range assumed {
 		p.remark(m.source, say(m)+" Settle has assumed it is the same room. If it is another room, give it its own reference or title.")
 	}
 	return nil

@@ -22,7 +22,7 @@ func (o OtherName) Field() string { return AskSamePerson + ":" + strconv.Itoa(o.
 // WithoutLine returns a field of [Answers.All] without the line that [OtherName.Field] or [OtherRoom.Field] adds.
 func WithoutLine(field string) string {
 	question, line, _ := strings.Cut(field, ":")
-	if _, err := strconv.Atoi(line); err == nil && slices.Contains([]string{AskSamePerson, AskSameRoom, AskSameEvent}, question) {
+	if _, err := strconv.Atoi(line); err == nil && slices.Contains([]string{AskSamePerson, AskSameRoom, AskSameEvent, AskMoved}, question) {
 		return question
 	}
 	return field

@@ -48,6 +48,8 @@ type Plan struct {
 	OtherRooms  []OtherRoom  // the same
 	OtherEvents []OtherEvent // the same
 
+	OtherAddresses []OtherAddress // the same
+
 	unpublished []int                            // the columns of notes that are not read
 	newHosts    map[int]bool                     // the lines whose host can be added or corrected
 	knownHosts  map[int]*marketplace.KnownMember // by line
@@ -162,9 +164,10 @@ type row struct {
 	key        [16]byte
 	formerKeys [][16]byte // see reader
 
-	newerChecks bool     // than its room has
-	unanswered  []string // the questions about its room
-	followUps   []followUp
+	askedIfMoved bool     // see askIfMoved
+	newerChecks  bool     // than its room has
+	unanswered   []string // the questions about its room
+	followUps    []followUp
 }
 
 func (p *Plan) reject(r *Row, field string, code marketplace.Code, reason string) {

@@ -88,6 +88,11 @@ func only[T any](w *trust, all []T) T {
 	return all[0]
 }
 
+// inOwnStreet returns an address that is clearly not a correction of any other.
+func inOwnStreet(n int) string {
+	return fmt.Sprintf("%d El%[2]c%[2]c%[3]c%[3]c Road", n, 'a'+n/26, 'a'+n%26)
+}
+
 func numbered(format string) func(int) string {
 	return func(n int) string { return fmt.Sprintf(format, n) }
 }
@@ -118,7 +123,7 @@ func editableRooms() editableList {
 		{"Weekly rent", numbered("£90.%02d"), func(w *trust) string { return room(w).Week.String() }, func(w *trust, v string) {
 			w.do(m.PriceRoom{Room: room(w).ID, Week: 9000 + m.Pence(must(strconv.Atoi(strings.TrimPrefix(v, "£90.")))(w))})
 		}},
-		{"Address", numbered("%d Elm Road"), func(w *trust) string { return address(w)[m.FieldAddress] }, func(w *trust, v string) {
+		{"Address", inOwnStreet, func(w *trust) string { return address(w)[m.FieldAddress] }, func(w *trust, v string) {
 			w.do(m.GiveAddress{Home: room(w).Facts.Home, Address: v})
 		}},
 		{"Description", numbered("Sunny for %d days"), func(w *trust) string { return room(w).Description }, func(w *trust, v string) {

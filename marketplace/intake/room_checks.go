@@ -55,7 +55,8 @@ func (r *reader) roomChecks(c *marketplace.ImportRoom) {
 	s.Gas, s.NoGas = r.checkDate("gas_checked", "no gas")
 	s.COAlarm, s.NoBurner = r.checkDate("co_tested", "not needed")
 	s.Electrical, _ = r.checkDate("wiring_checked", "not needed")
-	s.Burner = !s.NoBurner && *s != (marketplace.RoomSafety{}) // a home without gas may have a stove
+	s.Burner = !s.NoBurner && *s != (marketplace.RoomSafety{})                 // a home without gas may have a stove
+	c.Corrected = marketplace.RoomSafety{Gas: s.Gas, Electrical: s.Electrical} // until the row is compared with its room
 	today := marketplace.DateOf(r.read.today)
 	for _, check := range []struct {
 		date   *marketplace.Date
@@ -93,19 +94,22 @@ const movedHouse = "A room is moving to another house (%s). Its old safety check
 	"and a complete listing will be paused. Edit the listing to enter the new ones."
 
 // changesHouse reports whether a row's address moves a room that the list can change.
-func changesHouse(v marketplace.View, r *marketplace.Room, address string) bool {
+func changesHouse(v marketplace.View, r *marketplace.Room, c *marketplace.ImportRoom) bool {
 	h, err := v.Home(r.Facts.Home)
 	if err != nil || !r.Facts.Host.IsZero() || r.Facts.OfOrganisation() {
 		return false
 	}
 	opened, _ := v.Opened(h.Last) // the command has read it already
-	return !house.Same(opened[marketplace.FieldAddress], address)
+	return c.Moved == marketplace.SwitchOn || house.Compare(opened[marketplace.FieldAddress], c.Address) == house.Another
 }
 
 // compareChecks says what becomes of the safety check dates that differ from the room's.
 func (r *row) compareChecks(v marketplace.View, room *marketplace.Room, c *marketplace.ImportRoom) {
 	newer, kept := c.CompareChecks(v, room)
 	r.newerChecks = newer
+	if c.Corrected != (marketplace.RoomSafety{}) {
+		r.lacks = append(r.lacks, "Your list corrects a safety check to an earlier date (%s). If the check has expired, ask for a new one.")
+	}
 	if newer && c.Renew {
 		r.lacks = append(r.lacks, "The newer safety check dates in your list replace those in Settle (%s).")
 	} else if newer {

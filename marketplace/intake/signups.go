@@ -83,6 +83,11 @@ func (s *SignUps) answersFor(org, name string) Answers {
 	for _, field := range []string{AskSender, AskPrivate, AskDraft, AskRenew, AskChecked, AskSharedSpace, AskFurnished, AskPermission} {
 		a.All[field] = s.answers.All[field]
 	}
+	for field, answer := range s.answers.All {
+		if WithoutLine(field) == AskMoved {
+			a.All[field] = answer
+		}
+	}
 	for _, chosen := range []map[string]string{a.All, a.Columns} {
 		maps.DeleteFunc(chosen, func(_, value string) bool { return value == "" })
 	}

@@ -13,7 +13,8 @@ import (
 // user may not, as when only one of the two has been claimed by its host.
 func intoHome(room, home marketplace.ID) marketplace.Command {
 	change := marketplace.ChangeRoom{Room: room, Facts: marketplace.RoomFacts{Home: home}, Was: &marketplace.RoomDetail{}}
-	return marketplace.Batch{Commands: []marketplace.Command{change}, Each: func(int, []marketplace.Draft, error) {}}
+	sameHome := marketplace.SayIfMoved{Command: change, Moved: false, IfUnsure: true} // a merge or its undoing moves no bed
+	return marketplace.Batch{Commands: []marketplace.Command{sameHome}, Each: func(int, []marketplace.Draft, error) {}}
 }
 
 // oneHome moves a duplicate's rooms into the kept record's home at the same address.

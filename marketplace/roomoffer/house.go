@@ -30,7 +30,7 @@ func SameHouse(ctx context.Context, src Rooms, d *marketplace.RoomDetail) (other
 		if err != nil {
 			return nil, err
 		}
-		together := d.Address != "" && other.Address != "" && house.Same(d.Address, other.Address)
+		together := d.Address != "" && other.Address != "" && house.IsSame(d.Address, other.Address)
 		if together && other.Mine && other.State != marketplace.RoomRetired {
 			others = append(others, other)
 		}

@@ -4,9 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
-	"unicode"
 
-	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/house"
 	"settle.example/settle/marketplace/internal/safetyrows"
@@ -114,14 +112,14 @@ func (d *desk) takeIn(c *cover, r safetyrows.Room) {
 		return
 	}
 	address := d.addressOf(r)
-	if !covered && !slices.ContainsFunc(c.addresses, func(known string) bool { return sameAddress(known, address) }) {
+	if !covered && !slices.ContainsFunc(c.addresses, func(known string) bool { return matches(known, address, house.MayBeSame) }) {
 		return
 	}
 	c.homes, c.hidden = with(c.homes, r.Home), with(c.hidden, r.Host)
-	c.addresses, c.outcodes = with(c.addresses, address), with(c.outcodes, r.Outcode)
+	c.addresses, c.outcodes = with(c.addresses, address), with(c.outcodes, r.Outcode, house.Outcode(address))
 }
 
-// addressOf returns a room's normalised address. A lead may have it from the listing or from a host's acceptance.
+// addressOf returns a room's address as a stop stores it. A lead may have it from the listing or from a host's acceptance.
 func (d *desk) addressOf(r safetyrows.Room) string {
 	address, known := d.addresses[r.ID]
 	if known || r.Home.IsZero() {
@@ -136,7 +134,7 @@ func (d *desk) addressOf(r safetyrows.Room) string {
 	if d.addresses == nil {
 		d.addresses = map[marketplace.ID]string{}
 	}
-	d.addresses[r.ID] = normalAddress(address, r.Outcode)
+	d.addresses[r.ID] = inDistrict(address, r.Outcode)
 	return d.addresses[r.ID]
 }
 
@@ -155,36 +153,18 @@ func (d *desk) addressSentFor(room marketplace.ID) string {
 	return ""
 }
 
-// normalAddress returns the outcode and the words of an address, without case, punctuation or abbreviations.
-func normalAddress(address, outcode string) string {
-	words := house.Words(address)
-	outcode = strings.ToLower(outcode)
-	if i := slices.IndexFunc(words, func(w string) bool { return outcode != "" && strings.HasPrefix(w, outcode) }); i >= 0 {
-		words = words[:i] // the postcode
-	}
-	if len(words) == 0 {
+// inDistrict returns an address as a stop stores it: after its room's outcode, which the address itself may lack.
+func inDistrict(address, outcode string) string {
+	if address == "" {
 		return ""
 	}
-	return outcode + " " + spacedLetter.ReplaceAllString(strings.Join(words, " "), "$1$2")
+	return strings.ToLower(outcode + " " + strings.ReplaceAll(address, "\n", ", "))
 }
 
-var spacedLetter = regexp.MustCompile(`(\d) ([a-z] )`) // as in "12 A High Street"
-
-// sameAddress allows one of two normalised addresses to add a house's name, and one to add the town.
-func sameAddress(a, b string) bool {
-	return sameButForTown(a, b) || addsHouseName(a, b) || addsHouseName(b, a)
-}
-
-func addsHouseName(named, plain string) bool {
-	outcode, named, _ := strings.Cut(named, " ")
-	number := strings.IndexFunc(named, unicode.IsDigit)
-	return number > 0 && sameButForTown(outcode+" "+named[number:], plain)
-}
-
-// sameButForTown needs a number and a street before the town.
-func sameButForTown(a, b string) bool {
-	if len(a) > len(b) {
-		a, b = b, a
-	}
-	return a != "" && (a == b || strings.Count(a, " ") >= 3 && strings.HasPrefix(b, a+" "))
+// matches compares 2 addresses from inDistrict. Those that version 0.12.0 stored have no punctuation or postcode.
+func matches(a, b string, test func(a, b string) bool) bool {
+	districtA, a, _ := strings.Cut(a, " ")
+	districtB, b, _ := strings.Cut(b, " ")
+	near := districtA == districtB || strings.EqualFold(cmp.Or(house.Outcode(a), districtA), cmp.Or(house.Outcode(b), districtB))
+	return near && a != "" && b != "" && test(a, b)
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/house"
 	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
@@ -95,7 +96,7 @@ func (c CarryChecks) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 func (d *desk) homesAt(home place, of, other marketplace.ID) (same []place) {
 	for _, seen := range d.roomsOf(of) {
 		for _, r := range d.roomsOf(other) {
-			if d.houseOf(seen) == home && sameButForTown(d.addressOf(seen), d.addressOf(r)) {
+			if d.houseOf(seen) == home && matches(d.addressOf(seen), d.addressOf(r), house.IsSame) {
 				same = with(same, d.houseOf(r))
 			}
 		}

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/internal/house"
 )
 
 func TestSameAddress(t *testing.T) {
@@ -25,9 +26,18 @@ func TestSameAddress(t *testing.T) {
 		{"Flat 1", "Flat 1, 12 High Street", false},
 		{"", "", false},
 	} {
-		expect.Equal(t, sameAddress(normalAddress(c.a, "GU2"), normalAddress(c.b, "GU2")), c.same, c.a, c.b)
+		expect.Equal(t, matches(inDistrict(c.a, "GU2"), inDistrict(c.b, "GU2"), house.MayBeSame), c.same, c.a, c.b)
 	}
-	expect.Equal(t, sameAddress(normalAddress("12 High Street", "GU2"), normalAddress("12 High Street", "KT1")), false)
+	expect.Equal(t, matches(inDistrict("12 High Street", "GU2"), inDistrict("12 High Street", "KT1"), house.MayBeSame), false)
+}
+
+func TestAnAddressThatAnEarlierVersionStoredIsReadLikeAnyOther(t *testing.T) {
+	const stored = "gu2 14 acacia avenue guildford"
+	for address, want := range map[string]bool{
+		"14 Acacia Avenue, Stoughton, Guildford, GU2 7XX": true, "14 Accacia Ave, Surrey, GU2 7XX": true, "16 Acacia Avenue, GU2 7XX": false,
+	} {
+		expect.Equal(t, matches(stored, inDistrict(address, "GU2"), house.MayBeSame), want, address)
+	}
 }
 
 // FuzzCheckList reads whatever another computer may have sealed. What it keeps must survive being written again.

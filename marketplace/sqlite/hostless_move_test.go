@@ -44,7 +44,7 @@ func TestARoomThatLeadsManageLeavesItsChecksWhenItsHostMoves(t *testing.T) {
 		lacksChecks := func() bool { return new(sure(p.founder.RoomDetail(ctx, managed.ID))).Facts.Lacks().SafetyDates }
 		expect.Equal(t, lacksChecks(), false)
 
-		p.do(p.host, m.ChangeHome{Home: managed.Facts.Home, LodgerLimit: 2, Address: address})
+		p.do(p.host, m.SayIfMoved{Command: m.ChangeHome{Home: managed.Facts.Home, LodgerLimit: 2, Address: address}, Moved: true, IfUnsure: true})
 		expect.Equal(t, lacksChecks(), true, address)
 		expect.Equal(t, sure(p.founder.RoomDetail(ctx, managed.ID)).Facts.Host, host, "so that they can enter the new checks")
 	}

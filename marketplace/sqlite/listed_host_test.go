@@ -116,7 +116,7 @@ func TestAHostsNewAddressReachesTheGuestOfARoomThatLeadsManage(t *testing.T) {
 	p.moveTo(room.ID)
 	correct := func(address string) {
 		p.c.set(m.DateOf(p.c.Now()) + 1)
-		p.do(p.host, m.ChangeHome{Home: room.Facts.Home, LodgerLimit: 2, Address: address})
+		p.do(p.host, m.SayIfMoved{Command: m.ChangeHome{Home: room.Facts.Home, LodgerLimit: 2, Address: address}})
 		p.equal(p.stay(p.lead).Address, address)
 	}
 	correct("14 Invented Road, GU2 7XX")

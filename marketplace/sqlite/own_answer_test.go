@@ -50,7 +50,7 @@ var ownAnswerPlans = map[string]func(*plan){
 	"a new address is not sent either": func(p *plan) {
 		p.acceptBehindHerBack()
 		home := sure(p.host.RoomDetail(p.t.Context(), p.room)).Facts.Home
-		p.do(p.host, m.ChangeHome{Home: home, LodgerLimit: 2, Address: "2 Mill Lane"})
+		p.do(p.host, m.ChangeHome{Home: home, LodgerLimit: 2, Address: "2 Oak Road"})
 		p.equal(p.stay(p.lead).Address, "")
 	},
 	"letting her leads answer after all sends the address": func(p *plan) {

@@ -315,8 +315,8 @@ var plans = map[string]func(*plan){
 		p.equal(p.stay(p.host).Guest+", "+p.lift().Guest, "Adaeze Nwosu, Adaeze Nwosu")
 		p.equal(p.stay(p.host).Address, "1 Mill Lane, Guildford")
 		home := sure(p.host.Homes(p.t.Context()))[0].Home
-		p.do(p.host, m.GiveAddress{Home: home, Rooms: []m.ID{p.room}, Address: "2 Mill Lane", Phone: "07700 900123"})
-		p.equal(p.stay(p.lead).Address+", "+p.stay(p.lead).Phone, "2 Mill Lane, 07700 900123")
+		p.do(p.host, m.GiveAddress{Home: home, Rooms: []m.ID{p.room}, Address: "2 Oak Road", Phone: "07700 900123"})
+		p.equal(p.stay(p.lead).Address+", "+p.stay(p.lead).Phone, "2 Oak Road, 07700 900123")
 	},
 	"a yes waits for a computer that is off": func(p *plan) {
 		p.host = p.anotherLaptop()

@@ -163,7 +163,7 @@ func (a *asking) wayIn(ctx context.Context, b *marketplace.Booking) (map[marketp
 		return nil, err
 	}
 	latest, err := a.s.opened(ctx, a.querier, b.WayIn)
-	if !house.Same(all[marketplace.FieldAddress], latest[marketplace.FieldAddress]) {
+	if !house.IsSame(all[marketplace.FieldAddress], latest[marketplace.FieldAddress]) {
 		delete(all, marketplace.FieldDoorNotes)
 	}
 	maps.Copy(all, latest)

@@ -128,9 +128,14 @@ func (w *week) unique(format string) string {
 	return fmt.Sprintf(format, w.serial)
 }
 
-func (w *week) phone() string   { return w.unique("07700 900%03d") }
-func (w *week) words() string   { return w.unique("Invented words %03d.") }
-func (w *week) address() string { return w.unique("1%03[1]d%03[1]d Invented Road") } // never a typing slip for another
+func (w *week) phone() string { return w.unique("07700 900%03d") }
+func (w *week) words() string { return w.unique("Invented words %03d.") }
+
+// address is in a street of its own, whose name is never a typing slip for another's.
+func (w *week) address() string {
+	street := strings.Map(func(digit rune) rune { return 'a' + digit - '0' }, w.unique("%03[1]d%03[1]d"))
+	return fmt.Sprintf("1%03[1]d%03[1]d Invented B%s Road", w.serial, street)
+}
 
 // landing returns a time in the evening that no other landing has. Everything else happens earlier in the day.
 func (w *week) landing(day m.Date) m.Instant {

@@ -50,13 +50,15 @@ func (s *screen) roomQuestions() fyne.CanvasObject {
 	return xwidget.FormColumn(float32(len(fields))*340, xwidget.Columns(len(fields), 220, look.Space16, fields...))
 }
 
-// possibleCorrections asks about each row that may correct a room or move an event, or returns nil.
+// possibleCorrections asks about each row that may correct a room or its address, or move an event, or returns nil.
 func (s *screen) possibleCorrections() fyne.CanvasObject {
 	const most = 60 // any others are asked about at the next import
 	var rows []intake.OtherRoom
+	var addresses []intake.OtherAddress
 	for _, part := range append(s.parts(), s) {
 		if part.plan != nil {
 			rows = append(rows, part.plan.OtherRooms...)
+			addresses = append(addresses, part.plan.OtherAddresses...)
 		}
 	}
 	var fields []fyne.CanvasObject
@@ -64,6 +66,11 @@ func (s *screen) possibleCorrections() fyne.CanvasObject {
 	for _, row := range rows[:min(len(rows), most)] {
 		label := fmt.Sprintf("Is “%s” (line %d) the same room as “%s”?", row.Title, row.Line, row.Known)
 		fields = append(fields, s.selectForAll(label, "Its host already has that room in Settle", row.Field(), "", options))
+	}
+	options = []xwidget.Option{{Value: "no", Label: "Correct the address"}, {Value: "yes", Label: "Record a move"}}
+	for _, row := range addresses[:min(len(addresses), most)] {
+		label := fmt.Sprintf("Is “%s” (line %d) a correction or a move?", row.Is, row.Line)
+		fields = append(fields, s.selectForAll(label, "Saved address: "+cmp.Or(row.Was, "not on this computer"), row.Field(), "", options))
 	}
 	events := s.plan.OtherEvents
 	options = []xwidget.Option{{Value: "yes", Label: "Yes, move that event"}, {Value: "no", Label: "No, add a new event"}}

@@ -112,7 +112,7 @@ func TestAMissingGasCheckWaitsWithoutLosingTheOtherAnswers(t *testing.T) {
 	fill(t, d, "Shared space", "not_shared")
 	fill(t, d, "Last electrical", "1 November 2026")
 	fill(t, d, "Last gas check", "1 November 2024")
-	uitest.Press(t, d, "Save for later")
+	uitest.Press(t, d, "Publish listing")
 	uitest.Wants(t, d.Page(), "was more than a year ago", "may be an assured tenant")
 	fill(t, d, "Last gas check", "")
 	uitest.Press(t, d, "Save for later")

@@ -167,7 +167,7 @@ func (f *safetyStep) check(a *answers, how validation) {
 			field.SetError("Enter the date of the " + strings.ToLower(field.Label) + ".")
 		}
 	}
-	if err := a.safety().CheckAge(a.needsReport(), f.s.today()); err != nil {
+	if err := a.safety().CheckAge(a.needsReport(), f.s.today()); err != nil && how != forDraft {
 		f.named(fieldOf(err)).SetError(marketplace.Sentence(err))
 	}
 }

@@ -305,7 +305,7 @@ var noRow = map[string]string{
 	"it records a payment, and changes no stay":        "payment.markPaid payment.markPayee payment.paidOutside rentpaid.MarkNet",
 	"it is refused while a guest relies on the person": "marketplace.ErasePerson",
 	"it is part of a command that has a row": `marketplace.Batch marketplace.ClaimRoom safety.guarded safety.CarryChecks
-		safety.ReturnChecks safety.CarryVisit membermerge.decided leaver.nameSuccessor leaver.passPledge`,
+		safety.ReturnChecks safety.CarryVisit membermerge.decided leaver.nameSuccessor leaver.passPledge marketplace.SayIfMoved`,
 	"it writes what commands with a row write": `demo.changeDays listroom.changeInHome intake.noted intake.watched reimport.Undo
 		marketplace.TakeBack marketplace.undoDates region.moveToArea membermerge.KeepListing match.RemoveColleague resident.Start`,
 	"it writes nothing of its own": `demo.failed marketplace.Preview intake.memberLists intake.inspection markettest.looking

@@ -1,86 +1,168 @@
-// Package house tells a corrected address from the address of another house.
+// Package house reads addresses, and tells a corrected one from that of another home. Stops and moves both rely on it.
 package house
 
 import (
-	"cmp"
 	"slices"
 	"strings"
-	"unicode"
 
 	"settle.example/settle/internal/differ"
-	"settle.example/settle/internal/lazy/regexp"
-	"settle.example/settle/marketplace/written"
 )
 
-var streetWords = map[string]string{
-	"rd": "road", "st": "street", "ln": "lane", "ave": "avenue", "av": "avenue", "cl": "close", "dr": "drive",
-	"cres": "crescent", "gdns": "gardens", "ct": "court", "pl": "place", "sq": "square",
-}
+// Verdict says whether 2 addresses are of one home.
+type Verdict int
 
-// Words returns the words of an address, without case, punctuation or abbreviations.
-func Words(text string) []string {
-	text = strings.NewReplacer("'", "", "’", "").Replace(strings.ToLower(text))
-	words := strings.FieldsFunc(text, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
-	for i, word := range words {
-		words[i] = cmp.Or(streetWords[word], word)
+// The verdicts.
+const (
+	Same    Verdict = iota // only spelling or punctuation differs, or a village, town, county or postcode is left out
+	Unsure                 // anything between, such as another flat or number: only a person can say
+	Another                // the street or the postcode differs
+)
+
+// Compare gives the same verdict in either order. An empty address contradicts none.
+func Compare(one, other string) Verdict {
+	if one == "" || other == "" {
+		return Same
 	}
-	return words
+	a, b := parse(one), parse(other)
+	postcodes := comparePostcodes(a, b)
+	switch {
+	case postcodes == Another:
+		return Another
+	case slices.Equal(a.door(), b.door()) && sameWords(a, b):
+		return postcodes
+	case a.street != nil && b.street != nil && !sameStreet(a, b) && !samePostcodeAndNumbers(a, b):
+		return Another
+	}
+	return Unsure
 }
 
-var postcode = regexp.MustCompile(`(?i)\b[A-Z]{1,2}[0-9][A-Z0-9]? ?[0-9][A-Z]{2}\b|\b[A-Z]{2}[0-9]{1,2}$`)
+// IsSame reports whether 2 addresses are clearly of one home.
+func IsSame(one, other string) bool { return Compare(one, other) == Same }
+
+// MayBeSame reports whether a stop at one address covers another in the same postcode district. Nobody can be asked, because
+// the host must not hear of the stop. So it also covers whatever has the same numbers, and the same postcode or street.
+func MayBeSame(one, other string) bool {
+	if one == "" || other == "" {
+		return false
+	}
+	a, b := parse(one), parse(other)
+	if IsSame(one, other) || samePostcodeAndNumbers(a, b) {
+		return true
+	}
+	if comparePostcodes(a, b) == Another && !samePlaces(a.words[a.places:], b.words[b.places:]) { // 2 villages' High Streets
+		return false
+	}
+	return sameBuilding(a, b) && sameStreet(a, b)
+}
 
 // Outcode returns the first part of an address's postcode, if it has one.
 func Outcode(text string) string { return parse(text).outcode }
 
-type address struct {
-	numbers, names  []string
-	outcode, inward string
-}
-
-func parse(text string) (a address) {
-	for _, found := range postcode.FindAllStringSubmatch(text, -1) {
-		a.outcode, a.inward, _ = written.Postcode(found[0])
+// comparePostcodes is unsure of a single slip, which may also be the next street's postcode.
+func comparePostcodes(a, b address) Verdict {
+	x, y := a.outcode, b.outcode
+	if a.inward != "" && b.inward != "" {
+		x, y = x+a.inward, y+b.inward
 	}
-	for _, word := range Words(postcode.ReplaceAllString(text, "")) {
-		if strings.ContainsFunc(word, unicode.IsDigit) {
-			a.numbers = append(a.numbers, word)
-		} else {
-			a.names = append(a.names, word)
-		}
-	}
-	return a
-}
-
-// Same reports whether one address only corrects or completes the other. Another number is another house, unless 2 digits
-// were swapped: recording a visit again costs less than sending a guest to a house that nobody has seen.
-func Same(one, other string) bool {
-	a, b := parse(one), parse(other)
-	whole := a.inward != "" && b.inward != ""
 	switch {
-	case !within(a.numbers, b.numbers, differ.AtMostSwap):
-		return false
-	case whole && !sameButForSlip(a.outcode+a.inward, b.outcode+b.inward):
-		return false
-	case whole && a.outcode+a.inward == b.outcode+b.inward && a.numbers != nil && b.numbers != nil:
-		return true
+	case x == y || x == "" || y == "":
+		return Same
+	case differ.AtMostSlip(x, y):
+		return Unsure
 	}
-	return within(a.names, b.names, sameButForSlip)
+	return Another
 }
 
-// within reports whether each word of the shorter list is in the longer one.
-func within(a, b []string, same func(x, y string) bool) bool {
-	if len(a) > len(b) {
-		a, b = b, a
+func samePostcode(a, b address) bool {
+	return a.inward != "" && a.outcode == b.outcode && a.inward == b.inward
+}
+
+// door returns the flat and the numbers, wherever in the address the flat was written.
+func (a address) door() []string { return slices.Concat(a.flats, a.numbers) }
+
+func samePostcodeAndNumbers(a, b address) bool {
+	numbers := func(of address) []string {
+		return slices.DeleteFunc(of.door(), func(word string) bool { return !hasDigit(word) })
 	}
-	for _, x := range a {
-		if !slices.ContainsFunc(b, func(y string) bool { return same(x, y) }) {
+	return samePostcode(a, b) && len(numbers(a)) > 0 && slices.Equal(numbers(a), numbers(b)) && !inUnlikeStreets(a, b)
+}
+
+// inUnlikeStreets reports whether 2 numbered houses are in streets whose names no misspelling could confuse. A few postcodes
+// have more than one street.
+func inUnlikeStreets(a, b address) bool {
+	if a.numbers == nil || b.numbers == nil || len(a.street) < 2 || len(b.street) < 2 || sameStreet(a, b) {
+		return false
+	}
+	x, y := a.street[0], b.street[0]
+	return x[0] != y[0] && !differ.AtMostSlip(x, y)
+}
+
+// sameBuilding allows one address to leave out the flat, or to write "Flat A, 14" as "14a". A house's name can stand for its number.
+func sameBuilding(a, b address) bool {
+	x, y := strings.Join(a.numbers, " "), strings.Join(b.numbers, " ")
+	switch {
+	case a.flats != nil && b.flats != nil && !slices.Equal(a.flats, b.flats):
+		return false
+	case x == "" || y == "":
+		return a.places > len(a.street) && b.places > len(b.street) && sameWords(a, b)
+	}
+	return x == y || x+strings.Join(a.flats, "") == y+strings.Join(b.flats, "")
+}
+
+// sameWords reports whether both begin with the same building and street, and then differ only in the places that they name.
+func sameWords(a, b address) bool {
+	x, y := afterCommonStart(a.words, b.words)
+	if len(x) > len(a.words)-a.places || len(y) > len(b.words)-b.places || slices.ContainsFunc(slices.Concat(x, y), namesDwelling) {
+		return false
+	}
+	return samePostcode(a, b) || samePlaces(x, y)
+}
+
+var dwellings = strings.Fields("flat apartment studio floor basement annexe annex upstairs downstairs block house cottage lodge")
+
+func namesDwelling(word string) bool { return slices.Contains(dwellings, word) }
+
+// samePlaces reports whether one list of places only adds to the other.
+func samePlaces(a, b []string) bool { return includes(a, b) || includes(b, a) }
+
+func includes(all, some []string) bool {
+	for _, word := range some {
+		if !slices.ContainsFunc(all, func(other string) bool { return alike(word, other) }) {
 			return false
 		}
 	}
 	return true
 }
 
-// sameButForSlip only allows a swap in a word of 2 letters, because one other letter is half of it.
-func sameButForSlip(a, b string) bool {
-	return differ.AtMostSwap(a, b) || max(len(a), len(b)) > 2 && differ.AtMostSlip(a, b)
+func sameStreet(a, b address) bool { return a.mentions(b.street) || b.mentions(a.street) }
+
+func (a address) mentions(street []string) bool {
+	for i := range a.words {
+		if _, rest := afterCommonStart(a.words[i:], street); street != nil && len(rest) == 0 {
+			return true
+		}
+	}
+	return false
+}
+
+// afterCommonStart drops the words with which both lists begin. "Mill Field" is the same as "Millfield".
+func afterCommonStart(a, b []string) (restOfA, restOfB []string) {
+	for len(a) > 0 && len(b) > 0 {
+		switch {
+		case len(a) > 1 && a[0]+a[1] == b[0]:
+			a, b = a[2:], b[1:]
+		case len(b) > 1 && b[0]+b[1] == a[0]:
+			a, b = a[1:], b[2:]
+		case alike(a[0], b[0]):
+			a, b = a[1:], b[1:]
+		default:
+			return a, b
+		}
+	}
+	return a, b
+}
+
+// alike allows one slip, but not in the first letter or a very short word. Hill Lane is not Mill Lane.
+func alike(a, b string) bool {
+	return differ.AtMostSwap(a, b) || max(len(a), len(b)) > 2 && a[0] == b[0] && differ.AtMostSlip(a, b)
 }

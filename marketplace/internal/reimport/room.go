@@ -65,6 +65,7 @@ type StoredRoom struct{ Title, Address string }
 func (r *Row) Room(id marketplace.ID, c *marketplace.ImportRoom, hasMaximum bool) (stored StoredRoom, _ error) {
 	room, err := r.v.Room(id)
 	if err != nil || !room.Facts.Host.IsZero() { // the command leaves a claimed room alone
+		c.Corrected = marketplace.RoomSafety{}
 		return stored, err
 	}
 	text, err := room.Words(r.v.Text)
@@ -93,13 +94,16 @@ func (r *Row) Room(id marketplace.ID, c *marketplace.ImportRoom, hasMaximum bool
 	r.keep(t, &address, &roomAddress{stored.Address})
 	r.keep(t, &c.Words, words)
 	c.Week, c.Address, stored.Title = rent.Week, address.Address, words.Title
-	if !house.Same(stored.Address, c.Address) {
+	if !house.IsSame(stored.Address, c.Address) {
 		moved = math.MaxInt64
 	}
 	if !room.Facts.OfOrganisation() {
 		if err := r.dropOldChecks(&c.Checks, history, moved); err != nil {
 			return stored, err
 		}
+	}
+	if err := r.keepCorrections(&c.Corrected, history); err != nil {
+		return stored, err
 	}
 	c.DoubtsBathroom = c.DoubtsBathroom && r.madePrivate(t["Bathroom"], &room.Facts)
 	c.Words.Title = cmp.Or(c.Words.Title, words.Title)
@@ -139,6 +143,32 @@ func (r *Row) dropOldChecks(s *marketplace.RoomSafety, history []*marketplace.En
 			if !date.IsZero() && opened[field] == date.String() {
 				*date = 0
 			}
+		}
+	}
+	return nil
+}
+
+// keepCorrections keeps the dates that are earlier than those which an import gave the room. A date that the room has had
+// before is only out of date, and one that someone typed is never replaced.
+func (r *Row) keepCorrections(s *marketplace.RoomSafety, history []*marketplace.Entry) error {
+	dates := map[marketplace.Field]*marketplace.Date{marketplace.FieldGasSafety: &s.Gas, marketplace.FieldElectrical: &s.Electrical}
+	for field, date := range dates {
+		corrects, isOld := false, false
+		for _, e := range history {
+			if date.IsZero() || listedFacts(e) == nil {
+				continue
+			}
+			opened, err := r.v.Opened(e.Ref)
+			if err != nil {
+				return err
+			}
+			if text, changed := opened[field]; changed {
+				saved, _ := marketplace.ParseDate(text) // zero if it was removed
+				corrects, isOld = *date < saved && r.m.runOf(e.Ref) != nil, isOld || saved == *date
+			}
+		}
+		if !corrects || isOld {
+			*date = 0
 		}
 	}
 	return nil
@@ -267,7 +297,7 @@ func (r *Row) readAddresses(t trail, history []*marketplace.Entry) (address stri
 			if err != nil {
 				return "", 0, err
 			}
-			all, homes[f.Home] = append(all, more...), ""
+			all, homes[f.Home] = append(all, standing(r.m, more, refOf)...), ""
 		}
 	}
 	slices.SortStableFunc(all, func(a, b *marketplace.Entry) int { return cmp.Or(cmp.Compare(a.Clock, b.Clock), a.Ref.Compare(b.Ref)) })
@@ -283,7 +313,7 @@ func (r *Row) readAddresses(t trail, history []*marketplace.Entry) (address stri
 			homes[e.Subject] = cmp.Or(opened[marketplace.FieldAddress], homes[e.Subject])
 		}
 		if address != homes[home] {
-			if !house.Same(address, homes[home]) {
+			if !house.IsSame(address, homes[home]) {
 				moved = e.Clock
 			}
 			address = homes[home]

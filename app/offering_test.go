@@ -70,6 +70,7 @@ func TestRaceAnOfferGoesFromTheStartPageToApprovals(t *testing.T) {
 	expect.NoError(t, store.SetSetting(t.Context(), ui.SettingApart, "yes")) // no port is opened here
 	expect.NoError(t, store.Close())
 	first.Open()
+	d.press("Do this later")
 	d.enterText("Your work phone number", "07700 900100")
 	d.press("Save details")
 	d.untilItSays("Get started")

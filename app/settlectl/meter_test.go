@@ -39,7 +39,7 @@ func TestAStoppedCommandSendsEveryRequestOrSaysItSentNone(t *testing.T) {
 		expect.Equal(t, code, exitDone, printed)
 		return printed
 	}
-	do("found --system Trial --org RA2 --person Ada --rehearsal")
+	do("found --system Trial --org RA2 --person Ada --rehearsal --no-require-approval")
 	do("member add --org RA2 --name Joan --roles volunteer")
 	for kind, rows := range map[string]string{
 		"rooms":    "ref,outcode,rent\nR1,GU2,90\nR2,GU2,95",

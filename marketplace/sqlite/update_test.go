@@ -120,7 +120,7 @@ func TestFirstSettingsAreOnlyForNewFolders(t *testing.T) {
 	}
 	dir, backup := t.TempDir(), filepath.Join(t.TempDir(), "backup.db")
 	existing := lived(t, dir)
-	expect.NoError(t, errors.Join(existing.Backup(t.Context(), backup, nil), existing.Close()))
+	expect.NoError(t, errors.Join(existing.BackUpUnencrypted(t.Context(), backup), existing.Close()))
 	tamper(t, dir, olderSchema)
 	expect.Equal(t, listen(must[*sqlite.Store](t)(sqlite.Open(t.Context(), dir, o))), "")
 	for into, want := range map[string]string{dir: "", t.TempDir(): "off"} {

@@ -47,10 +47,10 @@ var notQueries = strings.Fields(`Abandon Addresses Admission Admit Append Before
 	PutPhoto ReadRuns Rebuild RecentRemovals Recipients Recover RecoverFrom Redate Refused Reissue Renew RenewalDue Ripen Runs SaveAddresses SetPassphrase
 	SetSetting Setting SkipFlushes Standings Subscribe Used Vector Verify WrittenAgain FailedDuty Health Repair
 	Decrypted DoUnguarded Dump Project NoteBackup NoteAhead BackupPlanChanged
-	BackUpUnencrypted CheckBackup LockRecovery UnlockRecovery ReleaseRecovery`)
+	BackUpUnencrypted CheckBackup Recovery LockRecovery UnlockRecovery ReleaseRecovery`)
 
 // aboutTheComputer are the queries that a removed computer still answers.
-var aboutTheComputer = strings.Fields("Audit ClockOff Computers Delivery Me Members Nodes Organisations Reference")
+var aboutTheComputer = strings.Fields("Audit ClockOff Computers Delivery IsRecoveryKept Me Members Nodes Organisations Reference")
 
 // queries returns the arguments of each query that takes any, aimed at the scheme's private things.
 func (w *scheme) queries(t *testing.T) map[string][][]any {

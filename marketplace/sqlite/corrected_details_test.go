@@ -193,6 +193,36 @@ func TestCorrectedIncidentNoLongerWarnsTheNewTrust(t *testing.T) {
 	}
 }
 
+func TestACoordinatorWhoIsKeptFromACorrectionDoesNotRenewItsWarning(t *testing.T) {
+	k := newKeeping(t, m.RoleHost|m.RoleCoordinator)
+	next := k.add(invite(t, k.coordinator, k.c, t.TempDir(), "Otto Other", "RA2", m.RoleLead))
+	avoided := func() []m.ID {
+		return sure(safety.ReadAll(t.Context(), next, safety.Guards{}.Avoided))[k.person(k.newHost)]
+	}
+	k.hosts()
+	k.stop()
+	k.do(k.lead, m.CancelBooking{Booking: k.own})
+	keptFromHana := k.book(k.newHost, liveAt(t, k.newHost, k.c, 2, "9 Oak Road"))
+	k.enter(k.lead)
+	stay := k.book(k.newHost, k.newRoom)
+	id := k.do(k.lead, safety.Report{Booking: stay, Kind: safety.KindMoney, Text: "She asks for more rent."})
+	k.do(k.lead, m.CancelBooking{Booking: stay})
+	k.do(k.coordinator, m.MoveArrival{Arrival: k.guest, Org: "RA2"})
+	expect.Equal(t, avoided(), []m.ID{k.guest})
+
+	do(t, k.coordinator, safety.CorrectIncident{Incident: id, Booking: keptFromHana, Text: "It is about another guest."})
+	written := 0
+	for range 3 { // share would never return if the warning were renewed
+		carry(t, k.coordinator, k.hana)
+		written = carry(t, k.hana, k.coordinator).Entries
+	}
+	if written > 0 {
+		t.Fatal("the 2 coordinators’ computers are still writing")
+	}
+	k.share()
+	expect.Len(t, avoided(), 0)
+}
+
 func TestCorrectedStayIsExplainedByEmail(t *testing.T) {
 	p := newIntroducing(t)
 	dates := p.stay(p.founder).Dates

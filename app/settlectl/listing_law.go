@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/feature/giveaway"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/roomoffer"
 	"settle.example/settle/marketplace/sqlite"
@@ -73,11 +74,41 @@ type listingDeclareCmd struct {
 // Run changes it.
 func (c *listingDeclareCmd) Run(e *env) error {
 	return e.withID(e.room, c.Room, func(s *sqlite.Store, id marketplace.ID) error {
-		if err := e.changeRoom(s, id, func(d *marketplace.RoomDetail) marketplace.Command { return c.command(e, d) }); err != nil {
+		corrections, titles, err := c.correctOtherRooms(e, s, id)
+		if err != nil {
 			return err
+		}
+		err = e.changeRoom(s, id, func(d *marketplace.RoomDetail) marketplace.Command {
+			if corrections == nil {
+				return c.command(e, d)
+			}
+			return marketplace.Batch{Commands: append(corrections, c.command(e, d))}
+		})
+		if err != nil {
+			return err
+		}
+		if titles != nil {
+			e.say("The date has also been corrected for %s, at the same address.", plural.And(titles))
 		}
 		return e.printListingState(s, id, e.caution, func(d *marketplace.RoomDetail) { c.nameOtherRooms(e, s, d) })
 	})
+}
+
+// correctOtherRooms returns the changes to the rooms in the same house that have a date which is being corrected, and their titles.
+func (c *listingDeclareCmd) correctOtherRooms(e *env, s *sqlite.Store, id marketplace.ID) (all []marketplace.Command, titles []string, _ error) {
+	d, err := s.RoomDetail(e.ctx, id)
+	if err != nil {
+		return nil, nil, err
+	}
+	others, err := roomoffer.SameHouse(e.ctx, s, &d)
+	for _, other := range others {
+		was := other.SafetyAnswers()
+		if is := roomoffer.CorrectChecks(d.SafetyAnswers(), c.safetyFlags.over(d.SafetyAnswers()), was); is != was {
+			all = append(all, marketplace.ChangeRoom{Room: other.ID, Facts: other.Facts, Safety: &is, Was: &other})
+			titles = append(titles, "“"+line(other.Title)+"”")
+		}
+	}
+	return all, titles, err
 }
 
 // nameOtherRooms says which rooms in the same house lack the new dates.
@@ -91,7 +122,7 @@ func (c *listingDeclareCmd) nameOtherRooms(e *env, s *sqlite.Store, d *marketpla
 		e.warn("Settle could not check for other rooms at this address. " + marketplace.Sentence(err))
 	}
 	for i, other := range others {
-		if _, behind := roomoffer.ShareChecks(given, &others[i]); behind {
+		if _, behind := roomoffer.ShareChecks(marketplace.RoomSafety{}, given, &others[i]); behind {
 			e.say("“%s” is at the same address, and does not have these dates. To add them, use the same options with: settlectl listing declare %s",
 				line(other.Title), short(other.ID))
 		}

@@ -38,16 +38,29 @@ func SameHouse(ctx context.Context, src Rooms, d *marketplace.RoomDetail) (other
 	return others, err
 }
 
-// ShareChecks returns the change that gives a room the later dates of another in its house. It reports false if there are none,
-// or if the room has dates that this computer cannot read.
-func ShareChecks(from marketplace.RoomSafety, to *marketplace.RoomDetail) (marketplace.ChangeRoom, bool) {
+// CorrectChecks returns a room's answers once another in its house has gone from old to an earlier gas or electrical date.
+// Only the same false date is replaced, because any other may be that of a newer check.
+func CorrectChecks(old, from, to marketplace.RoomSafety) marketplace.RoomSafety {
+	corrected := func(old, from, to marketplace.Date) marketplace.Date {
+		if to == old && from < old && !from.IsZero() {
+			return from
+		}
+		return to
+	}
+	to.Gas, to.Electrical = corrected(old.Gas, from.Gas, to.Gas), corrected(old.Electrical, from.Electrical, to.Electrical)
+	return to
+}
+
+// ShareChecks returns the change that gives a room the later or corrected dates of another in its house. It reports false if
+// there are none, or if the room has dates that this computer cannot read.
+func ShareChecks(old, from marketplace.RoomSafety, to *marketplace.RoomDetail) (marketplace.ChangeRoom, bool) {
 	was := to.SafetyAnswers()
-	is := was
-	is.Gas, is.Electrical = max(was.Gas, from.Gas), max(was.Electrical, from.Electrical)
+	is := CorrectChecks(old, from, was)
+	is.Gas, is.Electrical = max(is.Gas, from.Gas), max(is.Electrical, from.Electrical)
 	is.SmokeAlarm, is.COAlarm = max(was.SmokeAlarm, from.SmokeAlarm), max(was.COAlarm, from.COAlarm)
-	later, hidden := is != was, !to.Facts.Lacks().SafetyDates && was.SmokeAlarm.IsZero()
+	changed, hidden := is != was, !to.Facts.Lacks().SafetyDates && was.SmokeAlarm.IsZero()
 	is.NoGas = is.Gas.IsZero() && (was.NoGas || from.NoGas)
 	is.NoBurner = is.COAlarm.IsZero() && (was.NoBurner || !from.NeedsCOAlarm())
 	is.Burner = !is.NoBurner
-	return marketplace.ChangeRoom{Room: to.ID, Facts: to.Facts, Safety: &is, Was: to}, later && !hidden
+	return marketplace.ChangeRoom{Room: to.ID, Facts: to.Facts, Safety: &is, Was: to}, changed && !hidden
 }

@@ -64,7 +64,10 @@ func (h *house) room(t *testing.T, id m.ID) *m.RoomDetail {
 }
 
 func enterGasCheck(t *testing.T, d *uitest.Desk) m.Date {
-	on := m.NewDate(2026, 11, 20)
+	return enterGasDate(t, d, m.NewDate(2026, 11, 20))
+}
+
+func enterGasDate(t *testing.T, d *uitest.Desk, on m.Date) m.Date {
 	date := field(t, d, "Last gas check").Control.(*xwidget.DateField)
 	date.SetValue(on.Time())
 	date.OnDate(on.Time())
@@ -90,6 +93,16 @@ func TestANewCheckIsOfferedForTheOtherRoomInTheHouse(t *testing.T) {
 		expect.Equal(t, h.room(t, h.back).StateNow, m.RoomLive)
 		expect.Equal(t, h.room(t, h.other).SafetyAnswers().Gas, h.checked)
 	}
+}
+
+func TestACorrectedDateIsOfferedForTheOtherRoomThatHasIt(t *testing.T) {
+	h := newHouse(t)
+	d := h.edit(t, h.front)
+	on := enterGasDate(t, d, h.checked-365)
+	uitest.Press(t, d, "Save changes")
+	expect.Equal(t, h.room(t, h.front).SafetyAnswers().Gas, on)
+	expect.Equal(t, h.room(t, h.back).SafetyAnswers().Gas, on)
+	expect.Equal(t, h.room(t, h.other).SafetyAnswers().Gas, h.checked)
 }
 
 func TestEveryWayOfMovingKeepsOnlyTheNewDates(t *testing.T) {

@@ -141,7 +141,7 @@ func (f *safetyStep) otherRooms(a *answers) (changes []marketplace.Command, titl
 		return nil, nil
 	}
 	for i := range f.s.others {
-		if change, ok := roomoffer.ShareChecks(a.safety(), &f.s.others[i]); ok {
+		if change, ok := roomoffer.ShareChecks(was.safety(), a.safety(), &f.s.others[i]); ok {
 			changes, titles = append(changes, change), append(titles, "“"+f.s.others[i].Title+"”")
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace/internal/storeparts"
+	"settle.example/settle/marketplace/written"
 )
 
 // Two listings of one bed keep their own bookings, because a booking cannot change rooms. They act as one calendar: each
@@ -63,6 +64,21 @@ func (r *Room) MayShareBedWith(other *Room) bool {
 	host := r.HostPerson()
 	return host == other.HostPerson() && r.Facts.Outcode == other.Facts.Outcode &&
 		cmp.Or(r.FirstOwner, host) != cmp.Or(other.FirstOwner, host)
+}
+
+// LooksLikeTwinOf reports whether another of the host's listings has been joined with this one, or has its title and
+// postcode area. Without a host, only the home shows that it is the same person's.
+func (r *Room) LooksLikeTwinOf(v View, other *Room) (bool, error) {
+	twins, err := r.twins(v)
+	if joined := slices.ContainsFunc(twins, func(t otherListing) bool { return t.Kept == other.ID || t.Other == other.ID }); joined || err != nil {
+		return joined, err
+	}
+	if r.Facts.Outcode != other.Facts.Outcode || r.HostPerson().IsZero() && cmp.Or(r.Facts.Home, r.ID) != other.Facts.Home {
+		return false, nil
+	}
+	words, err := r.Words(v.Text)
+	others, otherErr := other.Words(v.Text)
+	return written.Fold(words[FieldTitle]) == written.Fold(others[FieldTitle]), cmp.Or(err, otherErr)
 }
 
 // BookedFrom returns the nights that each of the room's bookings holds, from a day on.

@@ -40,7 +40,8 @@ type background struct {
 	guestOrg string // empty without a guest
 	away     map[marketplace.ID]marketplace.Date
 	avoided  map[marketplace.ID][]marketplace.ID
-	history  map[marketplace.ID]bool // the rooms whose bookings matter, which are folded
+	history  map[marketplace.ID]bool             // the rooms whose bookings matter, which are folded
+	vacated  map[marketplace.ID][]marketplace.ID // by host
 }
 
 // readBackground reads nothing for someone who may not see stays, or the results would show where a guest has been.
@@ -52,7 +53,7 @@ func (f *finder) readBackground(ctx context.Context) (err error) {
 		return err
 	}
 	v := trialView{ctx, f.asking}
-	var rooms, requested, declined, vacated []marketplace.ID
+	var rooms, requested, declined []marketplace.ID
 	if len(f.search.For) > 0 {
 		if f.party, err = marketplace.ReadParty(v, f.search.For); err != nil {
 			return err
@@ -76,11 +77,10 @@ func (f *finder) readBackground(ctx context.Context) (err error) {
 			WHERE b.state = {booking: declined} AND b.starts < ? AND b.ends > ?`, f.search.Dates.To, f.search.Dates.From)
 	}
 	if err == nil {
-		vacated, err = f.ids(ctx, `SELECT r.id FROM booking b CROSS JOIN room r ON r.room = b.room
-			WHERE b.news_at > 0 AND b.left_on BETWEEN 1 AND b.ends - 1 AND b.ends > ?`, f.search.Dates.From)
+		f.vacated, err = helpIndex{ctx, f.asking}.vacatedRooms()
 	}
 	f.history = map[marketplace.ID]bool{}
-	for _, id := range slices.Concat(rooms, requested, declined, vacated) {
+	for _, id := range slices.Concat(rooms, requested, declined) {
 		f.history[id] = true
 	}
 	return err
@@ -199,12 +199,14 @@ func (f *finder) check(ctx context.Context, h *marketplace.RoomHit, row safetyro
 	if p.DaysAway, err = f.daysAway(ctx, row.Host); err != nil {
 		return err
 	}
-	if f.history[h.Room] {
+	vacated := f.vacated[row.Host]
+	mayBeUntold := slices.Contains(vacated, h.Room) || vacated != nil && row.Supply == marketplace.SupplyHome
+	if f.history[h.Room] || mayBeUntold {
 		if p.Room, err = (trialView{ctx, f.asking}).Room(h.Room); err != nil {
 			return err
 		}
 	}
-	if f.search.Suggest || row.Host != f.me.Person { // a host can be a lead, and must not see why
+	if (f.history[h.Room] || mayBeUntold) && (f.search.Suggest || row.Host != f.me.Person) { // a host can be a lead, and must not see why
 		if p.Untold, err = (helpIndex{ctx, f.asking}).Untold(p.Room); err != nil {
 			return err
 		}

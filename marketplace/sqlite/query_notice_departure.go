@@ -86,19 +86,23 @@ func (a *asking) untoldDeparture(ctx context.Context, booking marketplace.ID) (n
 }
 
 // Untold reads less than untoldDeparture, because searches for a bed ask it, and notices depend on those. Its answer
-// does not depend on the user's trust.
+// does not depend on the user's trust. It includes the nights of any other listing that may be for the same bed.
 func (x helpIndex) Untold(r *marketplace.Room) (all []marketplace.UntoldNights, _ error) {
-	for _, b := range r.Bookings {
+	elsewhere, err := x.bookingsOfVacatedTwins(r)
+	if err != nil {
+		return nil, err
+	}
+	for _, b := range slices.Concat(r.Bookings, elsewhere) {
 		if b.Dates.To <= x.a.today || b.LeftOn.IsZero() && len(b.GuestsLeft) == 0 {
 			continue
 		}
 		if _, until := b.Reopening(); x.a.now <= until { // the guest is still there
 			continue
 		}
-		g := notice.Agreement{ID: b.ID, Room: r.ID}
-		_, err := one(x.ctx, x.a, `SELECT ifnull(b.host, b.owner), max(b.asked_at, b.accepted_at, b.confirmed_at, b.ended_at),
-			`+earlyDeparture+`, NOT `+endedEarly+` FROM booking b WHERE b.id = ?`,
-			[]any{b.ID}, &g.Person, &g.Since, &g.Departure.On, &g.Departure.Sharer)
+		g := notice.Agreement{ID: b.ID}
+		_, err := one(x.ctx, x.a, `SELECT r.id, ifnull(b.host, b.owner), max(b.asked_at, b.accepted_at, b.confirmed_at, b.ended_at),
+			`+earlyDeparture+`, NOT `+endedEarly+` FROM booking b CROSS JOIN room r ON r.room = b.room WHERE b.id = ?`,
+			[]any{b.ID}, &g.Room, &g.Person, &g.Since, &g.Departure.On, &g.Departure.Sharer)
 		if err != nil {
 			return nil, err
 		}
@@ -115,6 +119,49 @@ func (x helpIndex) Untold(r *marketplace.Room) (all []marketplace.UntoldNights, 
 		}
 	}
 	return all, nil
+}
+
+// vacatedRooms returns, by host, the rooms in which a guest has given up nights that are still to come.
+func (x helpIndex) vacatedRooms() (map[marketplace.ID][]marketplace.ID, error) {
+	type key struct{}
+	if byHost, ok := x.Memo()[key{}].(map[marketplace.ID][]marketplace.ID); ok {
+		return byHost, nil
+	}
+	rows, err := collect(x.ctx, x.a, `SELECT ifnull(r.host, r.owner), r.id FROM booking b CROSS JOIN room r ON r.room = b.room
+		WHERE b.news_at > 0 AND b.left_on BETWEEN 1 AND b.ends - 1 AND b.ends > ?`,
+		[]any{x.a.today}, func(row *[2]marketplace.ID) []any { return []any{&row[0], &row[1]} })
+	if err != nil {
+		return nil, err
+	}
+	byHost := map[marketplace.ID][]marketplace.ID{}
+	for _, row := range rows {
+		if host, room := row[0], row[1]; !slices.Contains(byHost[host], room) {
+			byHost[host] = append(byHost[host], room)
+		}
+	}
+	x.Memo()[key{}] = byHost
+	return byHost, nil
+}
+
+func (x helpIndex) bookingsOfVacatedTwins(r *marketplace.Room) (all []*marketplace.Booking, _ error) {
+	vacated, err := x.vacatedRooms()
+	for _, id := range vacated[r.HostPerson()] {
+		if id == r.ID || r.Facts.Supply != marketplace.SupplyHome {
+			continue
+		}
+		other, err := trialView(x).Room(id)
+		if err != nil {
+			return nil, err
+		}
+		twin, err := r.LooksLikeTwinOf(trialView(x), other)
+		if err != nil {
+			return nil, err
+		}
+		if twin || !r.HostPerson().IsZero() && x.a.mayShareBed(r, other) {
+			all = append(all, other.Bookings...)
+		}
+	}
+	return all, err
 }
 
 // withoutUntold returns the nights that Settle can propose.

@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/membermerge"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -68,6 +69,56 @@ func TestNoRequestTellsAHostThatTheirGuestHasGone(t *testing.T) {
 	p.equal(p.hits(p.lead, true)[0].Findings.Has(fit.Untold), false)
 	p.equal(p.isProposed(p.lead), true)
 	p.do(p.lead, r)
+}
+
+func TestAnotherListingOfTheSameBedAlsoWaitsUntilTheHostIsTold(t *testing.T) {
+	relist := func(p *plan, title string) m.ID {
+		room := live(p.t, p.host, p.c, 0)
+		p.do(p.host, m.ChangeRoom{Room: room, Facts: sure(p.host.RoomDetail(p.t.Context(), room)).Facts, Words: &m.RoomWords{Title: title}})
+		return room
+	}
+	for name, c := range map[string]struct {
+		list  func(*plan) m.ID
+		waits bool
+	}{
+		"with the same title": {func(p *plan) m.ID { return relist(p, "quiet double room") }, true},
+		"that has been joined with it": {func(p *plan) m.ID {
+			room := relist(p, "Back bedroom")
+			p.do(p.host, membermerge.KeepListing{Keep: room, Other: p.room})
+			return room
+		}, true},
+		"but not the host's other room": {func(p *plan) m.ID { return relist(p, "Loft") }, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			p := newVacated(t)
+			p.room = c.list(p.plan)
+			p.request.Room = p.room
+			isThatRoom := func(h m.RoomHit) bool { return h.Room == p.room }
+			hits := p.hits(p.lead, false)
+			p.equal(hits[slices.IndexFunc(hits, isThatRoom)].Findings.Has(fit.Untold), c.waits)
+			p.equal(slices.ContainsFunc(p.hits(p.lead, true), isThatRoom), !c.waits)
+			p.equal(p.isProposed(p.lead), !c.waits)
+			if c.waits {
+				p.refuses(p.lead, p.request, tellHostFirst)
+				p.request.Told = sure(phonecall.DepartureBefore(t.Context(), p.lead, p.request)).Told
+			}
+			p.do(p.lead, p.request)
+		})
+	}
+}
+
+func TestAListingFromAMergedRecordAlsoWaitsUntilTheHostIsTold(t *testing.T) {
+	p := newTwice(t)
+	p.do(p.lead, m.CancelBooking{Booking: p.booking, Reason: m.ReasonOther})
+	p.booking = p.book(p.founder, p.sameRoom)
+	p.do(p.founder, m.ChangeRoom{Room: p.ownRoom, Facts: p.listing(p.ownRoom).Facts, Words: &m.RoomWords{Title: "Another title"}})
+	p.merge()
+	next := arrival(t, p.lead, p.c, "RXX")
+	p.day(3)
+	p.do(p.lead, m.MarkArrived{Booking: p.booking, On: p.dates.From})
+	p.do(p.lead, m.MarkLeft{Booking: p.booking, On: p.dates.From + 3})
+	nights := m.Range{From: p.dates.From + 10, To: p.dates.To + 10}
+	p.refuses(p.lead, m.RequestBooking{Room: p.ownRoom, Arrivals: []m.ID{next}, Dates: nights}, tellHostFirst)
 }
 
 func TestAHostWhoIsALeadIsNotToldWhyTheirRoomIsNotProposed(t *testing.T) {

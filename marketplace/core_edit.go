@@ -15,6 +15,9 @@ type RecordEdited struct {
 	Fields []Field     `cbor:"3,keyasint,omitempty"` // the texts and sealed fields that were changed
 	Last   Ref         `cbor:"4,keyasint,omitzero"`  // the entry whose private part the author had read; zero if it was unreadable
 	Apart  []HeldField `cbor:"5,keyasint,omitempty"` // fields that the author had read in other entries; with Field zero, other changes that they had seen
+
+	// Asked is set by the versions that ask whether a home's new address is a move. Earlier ones guessed.
+	Asked bool `cbor:"6,keyasint,omitzero"`
 }
 
 // HeldField is a text or sealed field, and the entry whose private part holds it.

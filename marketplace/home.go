@@ -120,7 +120,7 @@ func (c ChangeHome) decide(v View, toLeads Switch) ([]Draft, error) {
 // changeTo drafts a change of the home. toLeads is as for sealed.
 func (h *Home) changeTo(v View, next HomeAdded, address string, toLeads Switch) ([]Draft, error) {
 	fact := HomeChanged(next)
-	edited := &RecordEdited{Of: h.ID, Facts: changedFacts(&h.Facts, &next)}
+	edited := &RecordEdited{Of: h.ID, Facts: changedFacts(&h.Facts, &next), Asked: true}
 	if err := homeShape.describe(edited, h.Last, h.Merged.Value(), v.Opened, map[Field]string{FieldAddress: address}); err != nil {
 		return nil, err
 	}

@@ -49,6 +49,33 @@ func (b *batchView) followAddress(h *Home, address string) error {
 	return nil
 }
 
+// RecordMove says that the address which a room already has is another home than the one that was checked.
+type RecordMove struct{ Room ID }
+
+// Decide implements [Command]. A room that only its host may change keeps its dates, but loses its visit.
+func (c RecordMove) Decide(v View) ([]Draft, error) {
+	r, err := v.Room(c.Room)
+	if err != nil {
+		return nil, err
+	}
+	h, err := v.Home(r.Facts.Home)
+	if err != nil {
+		return nil, err
+	}
+	if r.Facts.OfOrganisation() || !h.Facts.mayBeWrittenBy(v.System(), v.Actor(), DateOf(v.Now())) {
+		return nil, Errorf(NotAllowed, "A move can only be recorded for a host’s own home, by the host or a lead at %s.", OrgLabel(h.Facts.Org))
+	}
+	b := newBatchView(v)
+	b.take([]Draft{{Fact: &HomeMoved{Home: h.ID}}})
+	rooms, err := b.roomsToFollow(h, r.HostPerson())
+	for _, r := range rooms {
+		if err == nil && r.MayChange(v.System(), v.Actor(), DateOf(v.Now())) {
+			err = b.decide(ChangeRoom{Room: r.ID, Facts: r.Facts.clone(), homeMoved: true})
+		}
+	}
+	return b.drafts, err
+}
+
 // roomsToFollow returns the rooms that go wherever a home does. An organisation's stay in their building.
 func (b *batchView) roomsToFollow(h *Home, host ID) (all []*Room, _ error) {
 	rooms, err := b.roomsAt(h.ID, host)

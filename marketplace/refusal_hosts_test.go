@@ -35,6 +35,9 @@ var roomRefusals = refusals{
 		home := s.Room(s.room).Facts.Home
 		s.no(s.hostsLead(), m.ChangeHome{Home: home, LodgerLimit: 1}).may(s.who, m.ChangeHome{Home: home, LodgerLimit: 1, Address: "2 Mill Lane"})
 	},
+	"A move can only be recorded": func(s *refusal) {
+		s.no(s.driver, m.RecordMove{Room: s.room}).by(s.host, s.hostsLead())
+	},
 	"Save it as a move": func(s *refusal) {
 		move := m.GiveAddress{Home: s.Room(s.room).Facts.Home, Address: "9 Oak Road"}
 		s.no(s.host, m.SayIfMoved{Command: move}).may(s.host, m.SayIfMoved{Command: move, Moved: true})

@@ -27,6 +27,7 @@ type listingCmd struct {
 	Block     listingBlockCmd     `cmd:"" help:"Block nights in a room's calendar."`
 	Open      listingOpenCmd      `cmd:"" help:"Make blocked nights available again."`
 	Instant   listingInstantCmd   `cmd:"" help:"Choose which requests are accepted automatically."`
+	Moved     listingMovedCmd     `cmd:"" help:"Record that the address a room already has is another home, which needs its own visit and safety checks."`
 	Reconfirm listingReconfirmCmd `cmd:"" help:"Confirm that a listing is still correct."`
 	Claim     listingClaimCmd     `cmd:"" help:"Become the host of an imported room."`
 	AddHost   listingAddHostCmd   `cmd:"" help:"Add the host of an emailed offer that a lead has saved."`

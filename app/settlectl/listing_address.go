@@ -71,6 +71,14 @@ func (c *listingAddressCmd) Run(e *env) error {
 	})
 }
 
+// listingMovedCmd records a move that was saved as a correction.
+type listingMovedCmd struct{ roomArg }
+
+// Run records it.
+func (c *listingMovedCmd) Run(e *env) error {
+	return c.act(e, func(id marketplace.ID) marketplace.Command { return marketplace.RecordMove{Room: id} })
+}
+
 // choose fills in the home and rooms that the flags name.
 func (c *listingAddressCmd) choose(e *env, s *sqlite.Store, give *marketplace.GiveAddress) error {
 	for _, typed := range c.Room {

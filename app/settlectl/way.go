@@ -233,6 +233,10 @@ func commandLine(c marketplace.Command) string {
 		if c.To == marketplace.RoomSuspended {
 			return words("listing suspend", short(c.Room), "--reason "+c.Reason.String())
 		}
+	case marketplace.RecordMove:
+		return words("listing moved", short(c.Room))
+	case safety.Approve:
+		return words("approve", short(c.People[0]), "--checks home --room", short(c.Room), flag("on", c.On))
 	case safety.ConfirmComputers:
 		return words("placements confirm-computer", short(c.Person))
 	case safety.RemoveComputers:

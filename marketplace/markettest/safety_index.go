@@ -110,6 +110,17 @@ func (x helpIndex) House(home marketplace.ID) (house marketplace.ID, _ error) {
 	return house, nil
 }
 
+func (x helpIndex) HomeChanges() (all []*marketplace.Entry, _ error) {
+	for id := range x.r.homes {
+		for _, e := range x.r.entries[id] {
+			if !slices.ContainsFunc(x.r.verdicts[id], func(v marketplace.Verdict) bool { return v.Ref == e.Ref }) {
+				all = append(all, e)
+			}
+		}
+	}
+	return all, nil
+}
+
 func (x helpIndex) Offers(volunteers []marketplace.ID) (all []safetyrows.Offer, _ error) {
 	for _, person := range volunteers {
 		for _, id := range x.r.offersBy[person] {

@@ -286,6 +286,9 @@ func (c Approve) record(d *desk, person marketplace.ID) error {
 			places = homes
 		}
 		for _, at := range places {
+			if check == CheckHome && c.answersChange(d, p) {
+				list = list.set(check, at, 0) // so that the same date is recorded again
+			}
 			list = list.set(check, at, c.On)
 		}
 	}
@@ -293,6 +296,11 @@ func (c Approve) record(d *desk, person marketplace.ID) error {
 		d.writeChecks(p, list)
 	}
 	return nil
+}
+
+// answersChange reports whether a visit is being recorded for a host who has a [ChangedHome].
+func (c Approve) answersChange(d *desk, host *marketplace.Person) bool {
+	return !c.Room.IsZero() && len(d.changedHomes(func(p *marketplace.Person) bool { return p == host })) > 0
 }
 
 // homes returns the places that a home check applies to.

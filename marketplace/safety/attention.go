@@ -160,6 +160,8 @@ type Attention struct {
 	Renewals  []Approval // that expire within 60 days, or expired as recently
 	Unchecked int        // people who are waiting, if approval is required
 
+	ChangedHomes []ChangedHome
+
 	UnhappyHosts  []GivenAnswers // see [FollowUpHost]
 	UnhappyGuests []GivenAnswers // see [FollowUpGuest]
 
@@ -221,7 +223,7 @@ func AttentionOf(v marketplace.View, orgs []string) (Attention, error) {
 		a.Privacy = d.privacy(func(guest *marketplace.Arrival) bool {
 			return d.isCoordinator() || slices.Contains(orgs, guest.Facts.Org)
 		})
-		a.Renewals, a.Unchecked = d.approvalsDue(orgs)
+		a.Renewals, a.Unchecked, a.ChangedHomes = d.approvalsDue(orgs)
 		a.UnhappyHosts, a.UnhappyGuests = d.unhappy(orgs)
 		a.OwnStops, a.Oversight = d.ownStops(), d.oversight()
 		return a, nil
@@ -318,11 +320,11 @@ func (d *desk) needsReview(s *stop) bool {
 	return d.now < latest+newsDays*day
 }
 
-func (d *desk) approvalsDue(orgs []string) (renewals []Approval, unchecked int) {
+func (d *desk) approvalsDue(orgs []string) (renewals []Approval, unchecked int, changed []ChangedHome) {
 	required := d.policy().Required
 	anyApproved := cached(d, safetyrows.Approvals, d.readAllApprovals)
 	if !required && !anyApproved {
-		return nil, 0
+		return nil, 0, nil
 	}
 	mine := func(p *marketplace.Person) bool {
 		return p.ID != d.me.Person && slices.Contains(orgs, p.Org) && !d.stops().people[p.ID]
@@ -336,5 +338,5 @@ func (d *desk) approvalsDue(orgs []string) (renewals []Approval, unchecked int) 
 			unchecked++
 		}
 	}
-	return renewals, unchecked
+	return renewals, unchecked, d.changedHomes(mine)
 }

@@ -162,6 +162,12 @@ func (x helpIndex) House(home marketplace.ID) (house marketplace.ID, err error) 
 	return house, err
 }
 
+// HomeChanges implements safetyrows.Index.
+func (x helpIndex) HomeChanges() ([]*marketplace.Entry, error) {
+	return x.entries(`outcome = {outcome: applied} AND aggregate IN (SELECT h.home FROM home h CROSS JOIN entry l ON l.id = h.last_entry
+		CROSS JOIN entry e ON e.aggregate = h.home WHERE ifnull(h.host, h.owner) IS NOT NULL AND e.clock < l.clock)`)
+}
+
 // Offers implements safetyrows.Index.
 func (x helpIndex) Offers(volunteers []marketplace.ID) ([]safetyrows.Offer, error) {
 	return collect(x.ctx, x.a, "SELECT volunteer, kind FROM offer WHERE volunteer IN "+myPeople+" AND state <> {offer: closed}",

@@ -25,6 +25,7 @@ var roomDraws = []commandDraw{
 	draw(func(s *scene) m.SayIfMoved {
 		return m.SayIfMoved{Command: m.ChangeHome{Home: s.aRoom().Facts.Home, LodgerLimit: 4, Address: s.address()}, Moved: true}
 	}),
+	draw(func(s *scene) m.RecordMove { return m.RecordMove{Room: s.aRoom().ID} }),
 	draw(func(s *scene) m.ShareHome {
 		return m.ShareHome{Home: s.aRoom().Facts.Home, Shared: true, Since: s.today()}
 	}),

@@ -53,7 +53,7 @@ func (r *reader) chooseOwnLines(first []task) func(*task) bool {
 	// A lead's other requests are counted as "4 hosts have not answered yet", which would hide their own.
 	leads := r.me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
 	namesGuests := r.brief && r.countGuestsToPhone(first) <= firstShown
-	standsOut := func(t *task) bool { return leads && t.own || namesGuests && t.phonesGuest() }
+	standsOut := func(t *task) bool { return t.unlisted || leads && t.own || namesGuests && t.phonesGuest() }
 	sizes := sizePiles(r.tasks, func(t *task) bool { return standsOut(t) || t.isAmong(first) })
 	return func(t *task) bool {
 		isFew := r.brief && sizes[t.pile()] <= mostNamed

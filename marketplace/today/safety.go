@@ -411,10 +411,26 @@ func (r *reader) findApprovalTasks() {
 			detail: "Repeat their checks, then record them under Approvals on the People page.",
 		})
 	}
+	for _, home := range r.rows.Safety.ChangedHomes {
+		r.addWorded(task{kind: taskRenewApproval, about: home.Host, unlisted: true}, r.changedHomeText(home))
+	}
 	if n := r.rows.Safety.Unchecked; n > 0 {
 		r.addWorded(task{kind: taskApprove, count: n}, text{
 			title:  plural.Count(n, "host or volunteer is", "hosts and volunteers are") + " waiting for approval",
 			detail: "Nobody can be placed with them until their checks have been recorded.",
 		})
+	}
+}
+
+func (r *reader) changedHomeText(home safety.ChangedHome) text {
+	change := fmt.Sprintf("The address has changed from “%s” to “%s”.", home.Was, home.Is)
+	if home.Is == "" {
+		change = "They have saved the address of " + quoted(r.RoomTitle(home.Room)) + " again. Only they can read it, so ask them."
+	}
+	same := safety.Approve{People: []marketplace.ID{home.Host}, Checks: safety.CheckHome, Room: home.Room, On: home.Visited}
+	return text{
+		title:  "Has " + home.Name + " moved since their home visit?",
+		detail: change + " Another home needs its own visit and safety checks. Bookings stay confirmed.",
+		ways:   []marketplace.Way{{Label: "Record a move", Do: marketplace.RecordMove{Room: home.Room}}, {Label: "Keep the visit", Do: same}},
 	}
 }

@@ -300,6 +300,7 @@ type task struct {
 	rehousing    bool                     // its guest's room is not available, and they have no other yet
 	mayHaveLeft  bool                     // that room, because their booking is over
 	leftToOthers bool                     // see [notice.Notice]
+	unlisted     bool                     // the page that lists its kind does not show it, so it never shares a line
 	further      bool                     // its person has a more important step in another task
 }
 

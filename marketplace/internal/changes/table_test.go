@@ -307,7 +307,8 @@ var noRow = map[string]string{
 	"it is part of a command that has a row": `marketplace.Batch marketplace.ClaimRoom safety.guarded safety.CarryChecks
 		safety.ReturnChecks safety.CarryVisit membermerge.decided leaver.nameSuccessor leaver.passPledge marketplace.SayIfMoved`,
 	"it writes what commands with a row write": `demo.changeDays listroom.changeInHome intake.noted intake.watched reimport.Undo
-		marketplace.TakeBack marketplace.undoDates region.moveToArea membermerge.KeepListing match.RemoveColleague resident.Start`,
+		marketplace.TakeBack marketplace.undoDates region.moveToArea membermerge.KeepListing match.RemoveColleague resident.Start
+		marketplace.RecordMove`,
 	"it writes nothing of its own": `demo.failed marketplace.Preview intake.memberLists intake.inspection markettest.looking
 		markettest.deciding resident.RefuseExpired rentpaid.CheckAndExport`,
 	"it is about an organisation or a region": `marketplace.SetRetention marketplace.NameGuardian speakup.Details

@@ -21,6 +21,8 @@ type Index interface {
 	Rooms(RoomFilter) ([]Room, error)
 	// House returns [marketplace.Home.House].
 	House(home marketplace.ID) (marketplace.ID, error)
+	// HomeChanges returns the entries in effect of at least the homes that have been changed, each home's oldest first.
+	HomeChanges() ([]*marketplace.Entry, error)
 	// Offers returns some people's offers that are not closed.
 	Offers(volunteers []marketplace.ID) ([]Offer, error)
 	// EndedForSafety returns the bookings whose plain reason is a safety concern.

@@ -20,6 +20,9 @@ func (r *Room) changesOfHome(v View, b *Booking) (all []Objection, _ error) {
 		"The room’s address has changed from "+then.outcode+" to "+now.outcode+". Tell the guest and their driver.")
 	object(then.adults > 0 && now.adults > then.adults, fmt.Sprint("adults ", now.adults),
 		"More adults now live in the home. Tell the guest, and ask whether the household needs new checks.")
+	expired := r.ChecksOver(DateOf(v.Now())) && b.State != StateArrived // once a guest lives there, renewing it is urgent instead
+	object(expired, "checks "+r.CheckedUntil.String(),
+		"Its gas or electrical check expired on "+r.CheckedUntil.Long()+". Ask the host for the new certificate before the guest moves in.")
 	was, is := then.said, now.said
 	if r.Facts.Supply == SupplyHome { // as for tax, and in the guest's mind
 		was.premises = cmp.Or(was.premises, MainHome)

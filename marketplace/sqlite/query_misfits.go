@@ -27,7 +27,7 @@ const (
 		" AND b.booking IN (SELECT booking FROM booking_person WHERE arrival = ?1) ORDER BY b.id"
 
 	misfitColumns = `SELECT b.id, v.id, b.room_changed OR b.site <> v.site OR b.guest_org <> v.org
-		OR r.state IN ({room: retired, suspended}) OR r.host_left
+		OR r.state IN ({room: retired, suspended}) OR r.host_left OR r.checked_until BETWEEN 1 AND ?4 - 1
 		OR (SELECT count(*) FROM change c WHERE c.booking = b.booking) > 1
 		OR v.elsewhere > b.starts AND v.elsewhere < b.ends OR ` + isBlocked + ` OR ifnull((
 			SELECT h.lodger_limit < (SELECT sum(guests) FROM room WHERE home = h.id)

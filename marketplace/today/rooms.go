@@ -104,7 +104,7 @@ func (r *reader) findExpiringChecks() {
 			}
 			t := text{
 				title:  fmt.Sprintf("A safety check for %s %s on %s", quoted(r.RoomTitle(c.Room)), verb, c.Until.Long()),
-				detail: "Rooms without valid gas and electrical checks are hidden from searches. Agreed bookings are not affected.",
+				detail: "Rooms without valid gas and electrical checks are hidden from searches. Agreed bookings are not cancelled.",
 			}
 			if unsafe {
 				t.detail = "A guest is living there, so the gas or electrical check needs to be renewed now."

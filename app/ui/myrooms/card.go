@@ -174,7 +174,7 @@ func lacks(r marketplace.RoomRow) string {
 		return "The rent cap is now " + r.CapWeek.Week() + ". Lower the rent so that the room appears in searches again. " +
 			"Agreed bookings are not affected."
 	case r.State == marketplace.RoomLapsed:
-		return "This room is hidden from searches because nobody has confirmed it is available in the last 6 months."
+		return "This room is hidden from searches until it is confirmed as available, and its safety checks are in date."
 	case r.State == marketplace.RoomDraft:
 		return "This room will not appear in searches until you publish it."
 	case r.Pending && r.State != marketplace.RoomLive:

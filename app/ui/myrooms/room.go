@@ -150,6 +150,8 @@ func (s *roomPage) subtitle() string {
 		return xwidget.CountOf(waiting(s.requests), "request is", "requests are") + " waiting for your answer."
 	case d.Reprice:
 		return "This room is over the rent cap. It is hidden from searches until you lower the rent."
+	case d.StateNow == marketplace.RoomLapsed && d.ChecksOver(marketplace.DateOf(s.desk.Now())):
+		return "This room is hidden from searches because a safety check expired on " + d.CheckedUntil.Long() + "."
 	case d.StateNow == marketplace.RoomLapsed:
 		return "This room is hidden from searches because nobody has confirmed it is available in the last 6 months."
 	}

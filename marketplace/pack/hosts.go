@@ -32,6 +32,16 @@ func (p *Pack) anyHome(is func(stay) bool) bool {
 	return slices.ContainsFunc(slices.Concat(p.stays, p.stoppedStays), func(s stay) bool { return s.inHome() && is(s) })
 }
 
+// hostsInTeam tells the lead who has been left out, which would otherwise look as if nobody had been named.
+func (p *Pack) hostsInTeam() (all missingList) {
+	for role, m := range p.Journey.Team {
+		label := marketplace.TeamRole(role).Label()
+		all.add(m.Named && !m.Gone && !p.isUnsafe(m) && p.isHost(m), "host_as_contact", label,
+			"The contact for “"+label+"” is one of their hosts, so the pack leaves them out. Choose someone else.")
+	}
+	return all
+}
+
 // rolesToAsk names those who a guest can turn to, starting with the lead. It is never empty.
 func (p *Pack) rolesToAsk() (roles []string) {
 	if p.canContact(p.lead()) {

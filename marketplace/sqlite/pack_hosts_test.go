@@ -74,6 +74,16 @@ func TestNoPackGivesAHostAsThePersonToTurnTo(t *testing.T) {
 	}
 }
 
+func TestTheLeadHearsThatAHostIsLeftOut(t *testing.T) {
+	p := newHostedPlan(t)
+	lacks := func() string {
+		return fmt.Sprint(sure(arrivalpack.Read(t.Context(), p.lead, p.guest, p.c.now)).Lacks())
+	}
+	expect.Lacks(t, lacks(), "one of their hosts")
+	hostsAsHelp["typed name"](p)
+	expect.Contains(t, lacks(), "one of their hosts")
+}
+
 func TestAHostWhoIsTheLeadIsLeftOutOfHerOwnPack(t *testing.T) {
 	p := newHostedPlan(t)
 	p.do(p.founder, m.ChangeRoles{Person: p.person(p.host), Org: "RXX", Roles: m.RoleHost | m.RoleVolunteer | m.RoleLead})

@@ -11,7 +11,7 @@ import (
 
 const taskHostInTeam marketplace.TaskKind = "host_in_team"
 
-// findHostsInTeams finds the guests whose pack names their own host as someone to ask for help.
+// findHostsInTeams finds the guests whose own host is in their team, so their pack has nobody to give for that role.
 func (r *reader) findHostsInTeams() {
 	for _, l := range r.rows.Lodgers {
 		team := []marketplace.TeamMember{marketplace.TeamLead: {Person: l.Lead}, marketplace.TeamPastoral: {Person: l.Pastoral}}

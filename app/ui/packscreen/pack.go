@@ -181,7 +181,7 @@ const outboxIsCleared = "Settle deletes the draft when you mark the pack as sent
 func (s *screen) sentBanner() fyne.CanvasObject {
 	switch on, changed := s.pack.Sent(); {
 	case changed != "":
-		return xwidget.NewBanner(xwidget.BannerWarning, "Plans have changed since you sent this pack", "You sent this pack on "+on.Long()+
+		return xwidget.NewBanner(xwidget.BannerWarning, "Plans have changed since this pack was sent", "It was sent on "+on.Long()+
 			". Send a new one, because "+changed+".", s.markSent(xwidget.Secondary))
 	case on.IsZero():
 		return xwidget.NewBanner(xwidget.BannerInfo, "Not sent yet", "Settle prepares an email with the pack attached, for you to check and send.", s.markSent(xwidget.Secondary))

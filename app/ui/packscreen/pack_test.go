@@ -48,7 +48,7 @@ func TestOnePressWritesThePageAndTheCalendar(t *testing.T) {
 	d, dir := uitest.New(t), t.TempDir()
 	d.Prefs[pack.SettingPhone], d.Pick = "+44 7700 900555", dir
 	d.Put(packscreen.New(d, fake{changed: "the bed has changed"}, ui.To(ui.PagePack)))
-	uitest.Wants(t, d.Page(), "Plans have changed since you sent this pack", "Save pack", "Ada Price: +44 7700 900555")
+	uitest.Wants(t, d.Page(), "Plans have changed since this pack was sent", "Save pack", "Ada Price: +44 7700 900555")
 	uitest.Lacks(t, uitest.Unfold(d.Page()), "clocks go")
 
 	language := uitest.All[*xwidget.Select](d.Page())[0]

@@ -112,6 +112,8 @@ func (l *hostList) compareDetails(r *reader, c *marketplace.ImportRoom, host *ma
 	case mayCorrect:
 		l.byLine[r.row.Line] = host
 		l.corrected[host] = l.corrected[host] || differs
+	case differs && host.Contact.Phone == "" && host.Contact.Email == "":
+		r.warn("This import cannot add contact details for %s. You can add them on the People page.", host.Name)
 	case differs:
 		r.warn("Settle has different contact details for %s, and has kept them. You can change them on the People page.", host.Name)
 	}

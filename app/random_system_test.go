@@ -69,6 +69,8 @@ func (u *randomUser) prepare(t *testing.T) {
 	for _, name := range []string{"HOME", "XDG_CONFIG_HOME", "XDG_DATA_HOME"} {
 		t.Setenv(name, u.home)
 	}
+	t.Setenv("OneDriveCommercial", "") // or a click could turn on backups there
+	t.Setenv("HOMESHARE", "")
 	t.Setenv("SETTLE_KEYRING", "off")
 	t.Chdir(u.home)
 	startSession = func(context.Context, *sqlite.Store, replication.Options, func(replication.Status)) *replication.Session {

@@ -85,6 +85,7 @@ func restore(ctx context.Context, file, dir string, r Restoring) (*Store, Restor
 	if err != nil {
 		return nil, Restored{}, errors.Join(err, removeDatabase(coming))
 	}
+	before, _ := identity.Inspect(filepath.Join(dir, keysName)) // a new computer has no key
 	if err := rename.Retry(coming, filepath.Join(dir, fileName)); err != nil {
 		return nil, Restored{}, err
 	}
@@ -113,6 +114,9 @@ func restore(ctx context.Context, file, dir string, r Restoring) (*Store, Restor
 	}
 	if done.MayWrite {
 		done.Sentence = sinceTheBackup + s.leftToDo(ctx, r.root != nil)
+	}
+	if now, _ := s.Protection(); done.MayWrite && before.Way == identity.WayPassphrase && now != before.Way {
+		done.Sentence += " This computer no longer has a passphrase. Set a new one in Settings (or with settlectl passphrase set)."
 	}
 	if done.Damaged, err = s.checkRestored(ctx); err != nil {
 		return nil, Restored{Kept: kept}, errors.Join(err, s.Close())

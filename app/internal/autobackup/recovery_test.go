@@ -117,6 +117,7 @@ func TestASchemeThatKeptItsRecoveryFileGetsEverythingBack(t *testing.T) {
 				s, done, err := sqlite.Restore(t.Context(), backup, dir, sqlite.Restoring{Recovery: recovery, Options: o})
 				restored := l.Add(s, err)
 				expect.Equal(t, done.MayWrite, true)
+				expect.Equal(t, strings.Contains(done.Sentence, "no longer has a passphrase"), name == "a forgotten passphrase")
 				expect.Equal(t, restored.Roles, roles)
 				detail, err := restored.ArrivalDetail(t.Context(), guest)
 				expect.NoError(t, err)

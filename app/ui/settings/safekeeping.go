@@ -26,6 +26,9 @@ type RecoveryFile interface {
 	KeepRecoveryLocked(ctx context.Context) error
 }
 
+const keepApart = "No backup opens on another computer without this file. Move it to a USB stick or print it. " +
+	"Keep it in a safe, away from this computer and its backups."
+
 // safekeeping is the page that leaves a scheme able to replace a lost computer. Setting up ends with it.
 type safekeeping struct {
 	desk      ui.Desk
@@ -115,9 +118,10 @@ func (s *safekeeping) show() {
 		s.status.SetContent(s.done)
 	case s.printing:
 		s.status.SetContent("Print the file from the program that has opened it, then select “I have printed it”.")
+	case s.recovery.Exposed:
+		s.status.SetContent(backupplan.NotLocked + " " + keepApart)
 	default:
-		s.status.SetContent("No backup opens on another computer without this file. Move it to a USB stick or print it. " +
-			"Keep it in a safe, away from this computer and its backups.")
+		s.status.SetContent(keepApart)
 	}
 	s.end.Text = "Continue"
 	if waiting || s.plan.Folder == "" {

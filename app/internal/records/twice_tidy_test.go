@@ -88,15 +88,14 @@ func (h *history) save(rows [][]string) string {
 // loadAnswering gives the true answer to anything that Settle asks, and follows its advice.
 func (h *history) loadAnswering(kind imports.Kind, name, text string) {
 	h.now, h.all = h.now.Add(time.Minute), map[string]string{}
-	first := h.plan(kind, name, text)
-	for _, row := range first.OtherAddresses { // nobody moves house
-		h.all[row.Field()] = "no"
-	}
-	for _, question := range first.Asks {
+	for _, question := range h.plan(kind, name, text).Asks {
 		if slices.Contains([]string{intake.AskSamePerson, intake.AskRename, intake.AskSameRoom}, question) {
 			h.note("    Settle asks: %s", question)
 			h.all[question] = "yes"
 		}
+	}
+	for _, row := range h.plan(kind, name, text).OtherAddresses { // only asked once Settle knows which room a row is
+		h.all[row.Field()] = "no" // nobody moves house
 	}
 	plan := h.plan(kind, name, text)
 	must(plan.Apply(h.t.Context(), h.Store, nil))

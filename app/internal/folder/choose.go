@@ -65,8 +65,8 @@ func (f *Folder) checkApart(ctx context.Context, path string) error {
 	}
 	backups, err := autobackup.Plan(ctx, f.store)
 	if err == nil && f.contains(ctx, path, backups.Folder) {
-		return marketplace.Errorf(marketplace.Refused, "This folder holds your backups, and parts of a backup are not "+
-			"encrypted. Choose another folder to share.")
+		return marketplace.Errorf(marketplace.Refused, "This folder holds your backups, which other members could delete. "+
+			"Choose another folder to share.")
 	}
 	return err
 }

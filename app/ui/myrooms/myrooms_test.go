@@ -34,7 +34,7 @@ func start(t *testing.T, f *fake, r ui.Route) *uitest.Desk {
 func TestAHostSeesRoomsAndWhatTheyLack(t *testing.T) {
 	d := start(t, busy(), all)
 	uitest.Wants(t, d.Page(), "£110.00 a week", "GU1, Guildford", "The next booking starts on 7 December 2026.", "Over the cap",
-		"The rent cap is now £117.71 a week.", "nobody has confirmed it is available in the last 6 months", "Rent not set")
+		"The rent cap is now £117.71 a week.", "until it is confirmed as available", "Rent not set")
 	uitest.Press(t, d, "Change rent")
 	if want := ui.ToID(ui.PageListRoom, marketplace.ID{8}).Set("step", "price"); d.Routes[0] != want {
 		t.Errorf("went to %v", d.Routes)

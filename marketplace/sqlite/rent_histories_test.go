@@ -98,7 +98,7 @@ func (h *rentHistory) book() { h.bookWith(personAt(h.t, h.store)) }
 
 func (h *rentHistory) bookWith(host m.ID) {
 	nights := m.Range{From: h.today(), To: h.today() + m.Date(14+h.random.IntN(50))}
-	room := do(h.t, h.store, m.ListRoom{Words: m.RoomWords{Title: "Attic"}, Week: 7 * nightly, Live: true, Facts: m.RoomFacts{
+	room := do(h.t, h.store, m.ListRoom{Words: m.RoomWords{Title: fmt.Sprint("Attic ", h.org, len(h.stays))}, Week: 7 * nightly, Live: true, Facts: m.RoomFacts{
 		HostOrg: "RA2", Outcode: "GU2", Area: "Guildford", Cell: m.Cell{Lat: 5124, Lon: -60}, Guests: 1,
 		Pending: true, Import: [16]byte{1, byte(len(h.stays)), h.org[2]},
 	}}).Subjects[0]

@@ -188,7 +188,7 @@ func (c *bookRequestCmd) tellHost(e *env, s *sqlite.Store, request marketplace.R
 		return nil, err
 	}
 	if !c.Told {
-		e.say("%s\n%s\nOnce you have told the host, run this command again with --told.", news.CheckSafe, first.Say)
+		e.say("%s\n%s\nOnce you have told the host, run settlectl book request again with --told.", news.CheckSafe, first.Say)
 		return nil, nil
 	}
 	e.say("%s", first.Say)

@@ -148,9 +148,11 @@ func (d *desk) warnTrust(x *incident, guest marketplace.ID, org string) {
 			return
 		}
 		// A coordinator who is kept from a correction would otherwise warn again after each withdrawal, for ever.
-		withdrawn := func(e *event) bool { return e.fields[fieldAct] == actWithdraw && e.fields.id(fieldGuests) == guest }
-		reopened := func(e *event) bool { return e.fields[fieldAct] == actReopen }
-		if slices.ContainsFunc(d.opened(t), withdrawn) && !slices.ContainsFunc(x.read, reopened) {
+		followsUnread := func(e *event) bool {
+			isRead := func(read *event) bool { return read.id == e.fields.id(fieldCorrection) }
+			return e.fields[fieldAct] == actWithdraw && !slices.ContainsFunc(x.read, isRead)
+		}
+		if slices.ContainsFunc(d.opened(t), followsUnread) {
 			return
 		}
 	}
@@ -163,7 +165,7 @@ func (d *desk) withdrawWarnings(x *incident) {
 	for _, t := range d.threads(marketplace.NoteIncident, x.id) {
 		for _, warning := range d.warningsIn(t) {
 			d.add(t, warning.until, x.hidden,
-				fields{fieldAct: actWithdraw, fieldWithdrawn: idLines(warning.id), fieldGuests: warning.fields[fieldGuests]})
+				fields{fieldAct: actWithdraw, fieldWithdrawn: idLines(warning.id), fieldCorrection: idLines(x.latestCorrection())})
 		}
 		// A coordinator who had not heard of the correction may have copied a warning for a new lead.
 		withdrawals := slices.DeleteFunc(d.opened(t), func(e *event) bool { return e.fields[fieldAct] != actWithdraw })

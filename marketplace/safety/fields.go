@@ -44,6 +44,8 @@ const (
 
 	fieldAtRisk marketplace.Field = 164 // 1 if the guest is the person at risk
 
+	fieldCorrection marketplace.Field = 165 // of a withdrawal: the ID of the correction that it follows
+
 	fieldChecks marketplace.Field = 170 // a line each
 
 	fieldReason marketplace.Field = 175 // a private reason, beside its plain code in the same entry

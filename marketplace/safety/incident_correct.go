@@ -157,6 +157,15 @@ func (d *desk) mistakeIn(events []*event) (origin string) {
 	return origin
 }
 
+func (x *incident) latestCorrection() (id marketplace.ID) {
+	for _, e := range x.read {
+		if e.isCorrection() {
+			id = e.id
+		}
+	}
+	return id
+}
+
 func (e *event) isCorrection() bool {
 	return e.fields[fieldAct] == actClose && (e.fields[fieldOrigin] == originMisfiled || e.fields[fieldOrigin] == originRefiled)
 }

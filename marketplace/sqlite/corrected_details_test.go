@@ -194,6 +194,13 @@ func TestCorrectedIncidentNoLongerWarnsTheNewTrust(t *testing.T) {
 }
 
 func TestACoordinatorWhoIsKeptFromACorrectionDoesNotRenewItsWarning(t *testing.T) {
+	for earlier := range 2 {
+		t.Run(fmt.Sprint("after ", earlier, " that she read"), func(t *testing.T) { correctWithoutHana(t, earlier) })
+	}
+}
+
+func correctWithoutHana(t *testing.T, earlierCorrections int) {
+	t.Helper()
 	k := newKeeping(t, m.RoleHost|m.RoleCoordinator)
 	next := k.add(invite(t, k.coordinator, k.c, t.TempDir(), "Otto Other", "RA2", m.RoleLead))
 	avoided := func() []m.ID {
@@ -208,6 +215,10 @@ func TestACoordinatorWhoIsKeptFromACorrectionDoesNotRenewItsWarning(t *testing.T
 	id := k.do(k.lead, safety.Report{Booking: stay, Kind: safety.KindMoney, Text: "She asks for more rent."})
 	k.do(k.lead, m.CancelBooking{Booking: stay})
 	k.do(k.coordinator, m.MoveArrival{Arrival: k.guest, Org: "RA2"})
+	for range earlierCorrections {
+		k.do(k.coordinator, safety.CorrectIncident{Incident: id, Text: "It was another house."})
+		k.do(k.coordinator, safety.ReopenIncident{Incident: id, Text: "It was this house."})
+	}
 	expect.Equal(t, avoided(), []m.ID{k.guest})
 
 	do(t, k.coordinator, safety.CorrectIncident{Incident: id, Booking: keptFromHana, Text: "It is about another guest."})

@@ -1,8 +1,15 @@
 package marketplace
 
-// Words returns the offer's title and note, put together from the entries that hold them.
+import "settle.example/settle/internal/reach"
+
+// Words returns the offer's title and note. It leaves out the contact details that earlier releases saved in them.
 func (o *Offer) Words(text func(Ref) (map[Field]string, error)) (map[Field]string, error) {
-	return gatherFields(o.Text, o.Merged.Value().Apart, text)
+	saved, err := gatherFields(o.Text, o.Merged.Value().Apart, text)
+	words := make(map[Field]string, len(saved))
+	for field, typed := range saved {
+		words[field] = reach.Hide(typed)
+	}
+	return words, err
 }
 
 // NoteIn returns the entry whose text holds the offer's note.

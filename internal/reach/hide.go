@@ -1,6 +1,10 @@
 package reach
 
-import "settle.example/settle/internal/lazy/regexp"
+import (
+	"strings"
+
+	"settle.example/settle/internal/lazy/regexp"
+)
 
 // What contact details look like in a text.
 const (
@@ -18,5 +22,8 @@ var (
 
 // Hide replaces each phone number and email address in a text.
 func Hide(text string) string {
+	if !strings.ContainsAny(text, "@+04") { // each pattern needs one of these, and most texts have none
+		return text
+	}
 	return phone.ReplaceAllString(email.ReplaceAllString(text, Removed), "${1}"+Removed)
 }

@@ -344,6 +344,22 @@ func (s *Store) Lock(name string) (release func(), ok bool, err error) {
 	return db.LockFile(filepath.Join(s.dir, name+".lock"))
 }
 
+// AwaitLock is like [Store.Lock], but waits for up to a minute.
+func (s *Store) AwaitLock(ctx context.Context, name string) (release func(), ok bool, err error) {
+	const retry = 50 * time.Millisecond
+	for range time.Minute / retry {
+		if release, ok, err = s.Lock(name); ok || err != nil {
+			return release, ok, err
+		}
+		select {
+		case <-ctx.Done():
+			return nil, false, ctx.Err()
+		case <-time.After(retry):
+		}
+	}
+	return nil, false, nil
+}
+
 // Flush waits until all stored data is on disk. Commands do not need it: they are on disk when they return.
 func (s *Store) Flush(ctx context.Context) error {
 	if s.file.Sync() == nil {

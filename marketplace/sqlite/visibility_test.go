@@ -41,7 +41,7 @@ var shownTo = map[string][]privateThing{
 
 // notQueries are the store's methods that show no records: they write, or carry entries between computers.
 var notQueries = strings.Fields(`Abandon Addresses Admission Admit Append BeforeLetters Blob Close Cuts Device Digest Dir Do Flush Fork ForkProof
-	FormerKeys FreeSpace GiveWay GuardianSecrets HashAt Heads HeldBlobs Identity Invite InviteMany JoinAgain KeepTry Landmarks Length Lock Misplaced
+	FormerKeys FreeSpace GiveWay GuardianSecrets HashAt Heads HeldBlobs Identity Invite InviteMany JoinAgain KeepTry Landmarks Length Lock AwaitLock Misplaced
 	MissingBlobs MovedSince NoteCall NoteClock NoteHolders NoteNodeHolders PhotosNotAt Kept CaughtUp NeedsInvitation
 	NoteReceipts NoteRemoved NoteSilent Owed OwnPhotos Part Proof Protection PutBlob PutPart
 	PutPhoto ReadRuns Rebuild RecentRemovals Recipients Recover RecoverFrom Redate Refused Reissue Renew RenewalDue Ripen Runs SaveAddresses SetPassphrase

@@ -129,19 +129,11 @@ func (p *pass) refresh() (err error) {
 
 // lock waits for a pass by another window or command.
 func (f *Folder) lock(ctx context.Context) (release func(), err error) {
-	const retry = 100 * time.Millisecond
-	for range time.Minute / retry {
-		release, free, err := f.store.Lock("folder")
-		if free || err != nil {
-			return release, err
-		}
-		select {
-		case <-ctx.Done():
-			return nil, ctx.Err()
-		case <-time.After(retry):
-		}
+	release, ok, err := f.store.AwaitLock(ctx, "folder")
+	if !ok {
+		return nil, cmp.Or(err, error(errBusy))
 	}
-	return nil, errBusy
+	return release, nil
 }
 
 // Path returns the chosen folder, or "".

@@ -8,7 +8,6 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"time"
 
 	"settle.example/settle/internal/cannotsave"
 	"settle.example/settle/internal/filekind"
@@ -23,15 +22,17 @@ func Write(ctx context.Context, path, what string, write func(io.Writer) error) 
 
 // Locker takes a lock that excludes the other users of a data folder. The store is one.
 type Locker interface {
-	Lock(name string) (release func(), ok bool, err error)
+	AwaitLock(ctx context.Context, name string) (release func(), ok bool, err error)
 }
+
+var errBusy = marketplace.Errorf(marketplace.Unavailable, "Another export is still running on this computer. Try again when it has finished.")
 
 // WriteThen is [Write] for a file that must be recorded. It calls record once the file is on the disk under its own name.
 // If that fails, it puts back the file that it replaced, or leaves none. Calls take turns, or one could undo another's file.
 func WriteThen(ctx context.Context, folder Locker, path, what string, write func(io.Writer) error, record func(context.Context) error) error {
-	release, err := awaitTurn(ctx, folder)
-	if err != nil {
-		return explain(ctx, path, what, err)
+	release, ok, err := folder.AwaitLock(ctx, "export")
+	if !ok {
+		return explain(ctx, path, what, cmp.Or(err, error(errBusy)))
 	}
 	defer release()
 	undo, err := undoing(path)
@@ -46,22 +47,6 @@ func WriteThen(ctx context.Context, folder Locker, path, what string, write func
 		return marketplace.Errorf(marketplace.Unavailable, "Settle could not record that it saved %s. Delete that file, and do not send it.", path)
 	}
 	return explain(ctx, path, what, err)
-}
-
-func awaitTurn(ctx context.Context, folder Locker) (release func(), err error) {
-	const retry = 50 * time.Millisecond
-	for range time.Minute / retry {
-		release, free, err := folder.Lock("export")
-		if free || err != nil {
-			return release, err
-		}
-		select {
-		case <-ctx.Done():
-			return nil, ctx.Err()
-		case <-time.After(retry):
-		}
-	}
-	return nil, marketplace.Errorf(marketplace.Unavailable, "Another export is still running on this computer. Try again when it has finished.")
 }
 
 // undoing returns a function that makes path as it is now. It fails if there is a file that it could not put back.

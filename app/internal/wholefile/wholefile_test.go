@@ -6,7 +6,6 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -45,17 +44,19 @@ func writing(text string) func(io.Writer) error {
 	}
 }
 
-type dataFolder struct{ held sync.Mutex }
+// dataFolder has room for one holder of its lock.
+type dataFolder chan struct{}
 
-func (f *dataFolder) Lock(string) (release func(), ok bool, err error) {
-	return f.held.Unlock, f.held.TryLock(), nil
+func (f dataFolder) AwaitLock(context.Context, string) (release func(), ok bool, err error) {
+	f <- struct{}{}
+	return func() { <-f }, true, nil
 }
 
 // The second export starts while the first is being written, and is refused.
 func TestARefusedExportLeavesTheFileOfOneThatOverlappedIt(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "list.csv")
 	synctest.Test(t, func(t *testing.T) {
-		folder, saved, refused := &dataFolder{}, make(chan struct{}), make(chan error)
+		folder, saved, refused := make(dataFolder, 1), make(chan struct{}), make(chan error)
 		second := func() {
 			refused <- wholefile.WriteThen(t.Context(), folder, path, "The list", writing("second"), func(context.Context) error {
 				<-saved
@@ -84,7 +85,7 @@ func TestAFileAndItsRecordAreKeptTogether(t *testing.T) {
 	}
 	var recorded []string
 	save := func(path, text string, refusal error) bool {
-		return wholefile.WriteThen(t.Context(), &dataFolder{}, path, "The list", writing(text), func(context.Context) error {
+		return wholefile.WriteThen(t.Context(), make(dataFolder, 1), path, "The list", writing(text), func(context.Context) error {
 			recorded = append(recorded, read())
 			return refusal
 		}) == nil

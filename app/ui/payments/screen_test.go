@@ -22,7 +22,9 @@ type fake struct{ entries []*m.Entry }
 
 var nights = m.Range{From: m.NewDate(2026, 11, 2), To: m.NewDate(2026, 11, 12)}
 
-func (fake) Lock(string) (release func(), ok bool, err error) { return func() {}, true, nil }
+func (fake) AwaitLock(context.Context, string) (release func(), ok bool, err error) {
+	return func() {}, true, nil
+}
 
 func (f fake) PaymentFacts(context.Context, string) (m.PaymentFacts, error) {
 	return m.PaymentFacts{Org: "RA2", OrgName: "Royal Surrey", MayChange: true, Entries: f.entries}, nil

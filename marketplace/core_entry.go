@@ -455,6 +455,7 @@ var kinds = func() map[string]kind {
 	add(of[PayeePaid](AggregateStatement, true))
 	add(of[AssessmentGiven](AggregateStatement, true))
 	add(of[FiguresGiven](AggregateStatement, true))
+	add(of[BlocksFixed](AggregateStatement, true))
 	add(of[PledgeMade](AggregateStatement, true))
 	add(of[PledgeMoved](AggregateStatement, true))
 	add(of[SiteRecorded](AggregateStatement, true))

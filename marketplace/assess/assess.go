@@ -29,7 +29,7 @@ type Source interface {
 	EachJourney(ctx context.Context, landed marketplace.Range, visit func(*marketplace.Journey)) error
 	Offers(context.Context, marketplace.OfferFilter) ([]marketplace.OfferRow, error)
 	Nights(context.Context, marketplace.NightsFilter) ([]marketplace.NightsRow, error)
-	BlockEnds(ctx context.Context, enough int) ([]marketplace.Date, error)
+	FixBlocks(ctx context.Context, enough int) ([]marketplace.Date, error)
 }
 
 // Progress is what all organisations have recorded, as one person sees it on one day.

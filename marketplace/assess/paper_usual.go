@@ -34,7 +34,7 @@ func (b *paper) readPeriods(ctx context.Context, wanted PaperPeriod) (periods, e
 
 // usualPeriods returns the latest whole block and the one before it. Until there is a block, it returns all dates.
 func (p *Progress) usualPeriods(ctx context.Context) (c periods, err error) {
-	ends, err := p.src.BlockEnds(ctx, guestsInBlock)
+	ends, err := p.src.FixBlocks(ctx, guestsInBlock)
 	if err != nil {
 		return c, err
 	}

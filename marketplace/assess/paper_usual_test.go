@@ -132,6 +132,42 @@ func TestNo2UsualPapersSingleOutAGuest(t *testing.T) {
 	expect.AtLeast(t, min(blocks, changed), 1)
 }
 
+func TestABlockThatWasReportedNeverMoves(t *testing.T) {
+	// Each records the eighth arrival of a quarter, and returns what later changes how many the quarter seems to have had.
+	mishaps := map[string]func(s *scheme, eighth m.ID) (later func()){
+		"undone": func(s *scheme, eighth m.ID) func() {
+			s.Do(s.lead, m.MarkArrived{Booking: eighth})
+			return func() { s.Do(s.lead, m.CorrectBooking{Booking: eighth, NotArrived: true}) }
+		},
+		"shared late": func(s *scheme, eighth m.ID) func() {
+			laptop := s.Invite(s.coordinator, m.InvitePerson{Name: "Omar Lane", Org: org, Roles: m.RoleLead})
+			s.Online = s.Online[:len(s.Online)-1]
+			s.Do(laptop, m.MarkArrived{Booking: eighth})
+			return func() { s.Send(laptop, s.coordinator) }
+		},
+	}
+	for name, mishap := range mishaps {
+		t.Run(name, func(t *testing.T) {
+			s := newScheme(t, 9)
+			s.Do(s.lead, m.CancelBooking{Booking: s.bookings[8], Side: m.SideGuest, Reason: m.ReasonPlansChanged})
+			s.moveIn(s.bookings[:7])
+			later := mishap(s, s.bookings[7])
+			s.wait(92)
+			s.usualPaper()
+			arrive, _, answer := s.stay(8, 19, m.WishNo) // the only guest of the next quarter
+			s.Do(s.lead, arrive)
+			s.Do(s.lead, answer)
+			s.wait(92)
+			before := s.usualPaper().period
+			later()
+			s.Share()
+			expect.Equal(t, s.usualPaper().period, before)
+			s.coordinator = s.lead // her computer has made no paper
+			expect.Equal(t, s.usualPaper().period, before)
+		})
+	}
+}
+
 func TestUntilThereIsABlockNoAnswerChangesTheUsualPaper(t *testing.T) {
 	paperAfter := func(answers int) string {
 		s := newScheme(t, 9)

@@ -141,13 +141,13 @@ func (s *source) Nights(_ context.Context, f marketplace.NightsFilter) (rows []m
 	return rows, nil
 }
 
-func (s *source) BlockEnds(_ context.Context, enough int) ([]marketplace.Date, error) {
+func (s *source) FixBlocks(_ context.Context, enough int) ([]marketplace.Date, error) {
 	var stays []marketplace.Stay
 	for i, g := range s.guests {
 		nights := marketplace.Range{From: g.lands, To: g.lands + marketplace.Date(g.nights)}
 		stays = append(stays, marketplace.Stay{Slept: nights, Persons: []marketplace.ID{{byte(i), byte(i >> 8)}}})
 	}
-	return marketplace.BlockEnds(stays, enough, today), nil
+	return marketplace.BlockEnds(nil, stays, enough, today), nil
 }
 
 func (s *source) read(t *testing.T) *Progress {

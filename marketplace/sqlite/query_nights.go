@@ -30,14 +30,6 @@ func (s *Store) Nights(ctx context.Context, f marketplace.NightsFilter) ([]marke
 	return rows, err
 }
 
-// BlockEnds is [marketplace.BlockEnds] for the whole system.
-func (s *Store) BlockEnds(ctx context.Context, enough int) ([]marketplace.Date, error) {
-	return get(ctx, s.ask, func(a *asking) ([]marketplace.Date, error) {
-		stays, err := a.ledger(ctx, stayScope{})
-		return marketplace.BlockEnds(stays, enough, a.today), err
-	})
-}
-
 // keptRecords pairs each merged record with the one that is in use. UNION ends a loop.
 const keptRecords = `WITH RECURSIVE chain (merged, kept) AS (SELECT id, joined_to FROM arrival WHERE joined_to IS NOT NULL
 		UNION SELECT c.merged, v.joined_to FROM chain c CROSS JOIN aggregate g ON g.subject = c.kept

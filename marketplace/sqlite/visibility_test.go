@@ -89,7 +89,7 @@ func (w *scheme) queries(t *testing.T) map[string][][]any {
 		"KnownStays":    {{[]marketplace.ID{w.booking}}},
 		"KeptBy":        {{hosts}},
 		"KeptRooms":     {{hosts}},
-		"BlockEnds":     {{8}},
+		"FixBlocks":     {{8}},
 		"Caveats":       {{marketplace.NightsFilter{}}},
 
 		"UnrecordedNights": {{marketplace.NightsFilter{}}},

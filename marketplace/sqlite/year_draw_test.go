@@ -63,7 +63,7 @@ var notDrawn = map[string]string{
 	"only a guardian can read what it writes":                   "marketplace.SealLetter",
 	"it is about an organisation or a region": `marketplace.SetCap marketplace.SetRetention marketplace.NameGuardian speakup.Details
 		marketplace.RecordOrganisation marketplace.SetWords marketplace.SetJourney assess.SaveAnswers assess.SaveFigures
-		assess.MakePledge assess.ChangePledge directory.Save directory.TakeBack directory.EraseHistory region.SetArea
+		marketplace.FixBlocks assess.MakePledge assess.ChangePledge directory.Save directory.TakeBack directory.EraseHistory region.SetArea
 		region.AddEmployer region.ConfirmAreas region.SaveWorkplace rents.Proposal rents.Shortfall rents.CapHomesOnly`,
 	"it is about the network, or a second or forked computer, and nobody here has one": `marketplace.WithdrawInvitation
 		marketplace.ChooseInvitee marketplace.WriteAgain marketplace.PlaceNode sqlite.noteCall safety.ConfirmComputers`,

@@ -315,7 +315,7 @@ var noRow = map[string]string{
 		marketplace.RecordOrganisation marketplace.SetWords marketplace.SetJourney marketplace.ChooseSteps
 		marketplace.SetMailDomains payment.SetDefault assess.SaveAnswers assess.SaveFigures assess.MakePledge assess.ChangePledge
 		directory.Save directory.TakeBack directory.EraseHistory region.SetArea region.AddEmployer region.ConfirmAreas
-		region.SaveWorkplace rents.Proposal rents.Shortfall rents.CapHomesOnly`,
+		marketplace.FixBlocks region.SaveWorkplace rents.Proposal rents.Shortfall rents.CapHomesOnly`,
 	"it is about the network": `marketplace.NameNode marketplace.WithdrawInvitation marketplace.ChooseInvitee
 		marketplace.WriteAgain marketplace.PlaceNode sqlite.noteCall safety.ConfirmComputers`,
 }

@@ -64,6 +64,11 @@ func (w *week) noteStay(command m.Command, r m.Receipt) {
 		} else {
 			s.seen.To = cmp.Or(c.On, w.today())
 		}
+	case m.MoveBooking: // after the new booking's last night, the entry that noteMoves reads holds an earlier day
+		from, to := w.stay(c.Booking), w.stay(c.To)
+		if c.Finish && from.State == m.StateArrived && to.ArrivedOn.IsZero() && c.On >= to.Dates.To {
+			w.realStay(c.To).seen.From = c.On
+		}
 	case m.CancelBooking:
 		w.realStay(c.Booking).neverCame = true
 	case m.MarkNoShow:

@@ -134,7 +134,7 @@ This is the master key for the Settle system "%s".
 It was created on %s.
 
 Anyone who has this file can appoint new registrars (who manage access) and
-unlock a lost computer's encrypted data. You do not need it for everyday work.
+unlock a lost computer's data. No backup opens on another computer without it.
 
 * Print this file and keep the paper in a safe. Then delete the file from
   this computer.

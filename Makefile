@@ -3,7 +3,7 @@
 SHELL := /bin/bash
 .SHELLFLAGS := -euo pipefail -c
 .DEFAULT_GOAL := help
-.PHONY: vulnerabilities future race soak wine wine-tests keyring mail folder guide netns crowd fuzz help run settlectl windows install uninstall packages debian quick test test-all lint fmt sim bench shots smoke trial cohort match clean
+.PHONY: vulnerabilities future race soak wine wine-tests keyring mail folder interrupt guide netns crowd fuzz help run settlectl windows install uninstall packages debian quick test test-all lint fmt sim bench shots smoke trial cohort match clean
 
 help:
 	@printf '%s\n' \
@@ -30,6 +30,7 @@ help:
 		'make guide      check the phone guide for arrivals in headless Chromium, with axe-core (needs root)' \
 		'make mail       place a cohort with 200 made-up hosts, sending emails through a real Postfix on loopback (needs root)' \
 		'make folder     book a room between 3 computers that only share a folder, through Syncthing on loopback (needs root)' \
+		'make interrupt  upgrade a data folder with kills and full disks (EARLIER=settlectl of 0.12.0)' \
 		'make keyring    test the key of a data folder with a real password store' \
 		'make reader     do the main tasks by keyboard, and check what the screen reader Orca says' \
 		'make netns      test sharing across separate networks, with outages, packet loss, crashes and a hostile computer (needs root)' \
@@ -155,6 +156,10 @@ mail: settlectl
 folder: settlectl
 	@scripts/deps.sh data folder
 	scripts/folder.sh
+
+interrupt: settlectl
+	@scripts/deps.sh data faults
+	scripts/interrupt.sh $(EARLIER)
 
 .PHONY: reader reader-wine
 reader:

@@ -16,6 +16,7 @@
 #   reader  the screen reader Orca, and its buses
 #   mail    Postfix, installed without a configuration and not started
 #   folder  Syncthing, which is not started
+#   faults  strace, which injects kills and full disks
 #   browser Chromium, and Node.js to drive it
 #   data    tools that read settlectl's JSON
 #
@@ -47,13 +48,14 @@ packages() {
     reader) echo orca at-spi2-core dbus-daemon procps iproute2 ;;
     mail) echo postfix openssl iproute2 ;;
     folder) echo syncthing iproute2 ;;
+    faults) echo strace ;;
     browser) # Debian's npm conflicts with other builds of Node.js, which include their own
       if command -v npm >/dev/null; then echo chromium; else echo chromium nodejs npm; fi
       echo iproute2 poppler-utils fonts-roboto-unhinted # Roboto is the typeface of Android phones
       ;;
     data) echo jq python3 ;;
     *)
-      say "There is no group called \"$1\". Use cgo, window, screen, shell, windows, package, wine, debian, netns, keyring, reader, mail, folder, browser or data."
+      say "There is no group called \"$1\". Use cgo, window, screen, shell, windows, package, wine, debian, netns, keyring, reader, mail, folder, faults, browser or data."
       exit 2
       ;;
   esac
@@ -95,6 +97,7 @@ present() {
         pkg-config --exists gl x11 xcursor xrandr xinerama xi xxf86vm wayland-client xkbcommon
       ;;
     screen) command -v Xvfb >/dev/null && command -v xdotool >/dev/null && command -v import >/dev/null && command -v tesseract >/dev/null ;;
+    faults) command -v strace >/dev/null ;;
     shell) command -v shellcheck >/dev/null ;;
     windows) command -v x86_64-w64-mingw32-gcc >/dev/null && command -v convert >/dev/null ;;
     package) command -v makensis >/dev/null && command -v wixl >/dev/null && command -v msibuild >/dev/null && command -v dpkg-shlibdeps >/dev/null ;;

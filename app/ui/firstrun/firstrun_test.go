@@ -205,6 +205,25 @@ func TestARestoreThatNeedsThePassphraseAsksAndGoesOn(t *testing.T) {
 	}
 }
 
+func TestARestoreThatFailsKeepsItsForm(t *testing.T) {
+	b := &backend{err: marketplace.Errorf(marketplace.Invalid, "Check line 3 for a typing mistake.")}
+	w := start(t, b)
+	backup := func() *xwidget.TextField {
+		return uitest.Find(w.Content(), func(f *xwidget.Field) bool { return f.Label == "Backup file" }).Control.(*xwidget.TextField)
+	}
+	press(t, w, "Restore a backup")
+	backup().SetText("/b")
+	press(t, w, "Restore")
+	uitest.Wants(t, w.Content(), "Check line 3")
+	if typed := backup().Text(); typed != "/b" {
+		t.Fatalf("the backup file is now %q", typed)
+	}
+	press(t, w, "Back")
+	if b.opened != 1 {
+		t.Fatal("Back did not open the folder again")
+	}
+}
+
 func TestTroubleSaysWhatAndWhereTheDataIs(t *testing.T) {
 	b := &backend{}
 	w := start(t, b)

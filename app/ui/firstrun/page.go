@@ -109,7 +109,14 @@ func (p *page) demo() {
 
 // run runs a long job, passes any notice to the callback, and otherwise opens the folder. A failure returns to the
 // start.
-func (p *page) run(title string, report func(sentence string), do func(context.Context, func(done, total int)) (string, error)) {
+func (p *page) run(title string, report func(sentence string), do job) {
+	p.runOr(p.failed, title, report, do)
+}
+
+// job returns any notice for the user.
+type job func(ctx context.Context, progress func(done, total int)) (notice string, err error)
+
+func (p *page) runOr(failed func(error), title string, report func(sentence string), do job) {
 	p.joinable = false
 	var panel *xwidget.ProgressPanel
 	p.work.Start(func(ctx context.Context) {
@@ -130,9 +137,9 @@ func (p *page) run(title string, report func(sentence string), do func(context.C
 			case err != nil && cancelled:
 				p.start()
 			case errors.Is(err, marketplace.ErrLocked):
-				p.locked(err, title, func() { p.run(title, report, do) })
+				p.locked(err, title, func() { p.runOr(failed, title, report, do) })
 			case err != nil:
-				p.failed(err)
+				failed(err)
 			case sentence != "":
 				report(sentence)
 			default:

@@ -17,9 +17,16 @@ func (p *page) restore() {
 	file, recovery, pass := xwidget.NewTextField("No file selected"), xwidget.NewTextField("No file selected"), xwidget.NewPasswordField()
 	fileField := xwidget.NewField("Backup file", "Use your most recent backup", file)
 	recoveryField := xwidget.NewField("Recovery file", "You need this on a new computer, or if you have forgotten your passphrase. "+
-		"Your Settle registrar (who manages access) has it", recovery)
+		"Your Settle registrar (who manages access) has it. If it was printed, type its last 5 lines into a text file", recovery)
 	registrar := xwidget.NewCheckBox("Make me a registrar, because no other registrar is left", nil)
 	summary := xwidget.NewErrorSummary(fileField, recoveryField)
+	var form fyne.CanvasObject
+	back := p.start
+	showAgain := func(err error) { // a mistyped key must not cost them the whole form
+		back = p.again
+		p.put(look.ReadableWidth, xwidget.NewBanner(xwidget.BannerError, "The backup was not restored", marketplace.Sentence(err)), form)
+		p.window.Canvas().Focus(recovery.FocusTarget())
+	}
 	submit := func() {
 		fileField.SetError(needed(file.Text(), "Select the backup file"))
 		recoveryField.SetError("")
@@ -30,11 +37,12 @@ func (p *page) restore() {
 			return
 		}
 		given := Restoring{File: file.Text(), Recovery: recovery.Text(), Passphrase: pass.Text(), AsRegistrar: registrar.Checked}
-		p.run("Restoring the backup", func(sentence string) { p.showNotice("Your data has been restored", sentence) }, func(ctx context.Context, progress func(int, int)) (string, error) {
+		restored := func(sentence string) { p.showNotice("Your data has been restored", sentence) }
+		p.runOr(showAgain, "Restoring the backup", restored, func(ctx context.Context, progress func(int, int)) (string, error) {
 			return p.backend.Restore(ctx, given, progress)
 		})
 	}
-	p.put(look.ReadableWidth, xwidget.NewForm(submit, xwidget.VBox(look.Space24,
+	form = xwidget.NewForm(submit, xwidget.VBox(look.Space24,
 		xwidget.NewTitle("Restore a backup"),
 		xwidget.NewText(xwidget.Muted, "When you restore a backup, this computer will rejoin your system under your name. "+
 			"Settle will keep a copy of any data that is already in its data folder."),
@@ -45,7 +53,8 @@ func (p *page) restore() {
 				xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Select recovery file", func() { p.pick(recovery) }))),
 			xwidget.NewField("Recovery file passphrase", "Leave this blank if you did not set one", pass),
 			registrar)),
-		xwidget.ButtonRow(xwidget.NewButton(xwidget.Primary, "Restore", submit), xwidget.NewButton(xwidget.Secondary, "Back", p.start)))))
+		xwidget.ButtonRow(xwidget.NewButton(xwidget.Primary, "Restore", submit), xwidget.NewButton(xwidget.Secondary, "Back", func() { back() }))))
+	p.put(look.ReadableWidth, form)
 	p.window.Canvas().Focus(file.FocusTarget())
 }
 

@@ -11,19 +11,19 @@ import (
 	"settle.example/settle/marketplace/today"
 )
 
-// laterRequests has 1 task for today, and 3 of every kind that can wait.
+// laterRequests has 1 task for today, and 3 that can wait, of which 1 is a request.
 type laterRequests struct{ *store }
 
 func (laterRequests) Agenda(_ context.Context, q today.Query) (a today.Agenda, _ error) {
 	if !q.Urgent {
 		a.TotalTasks = 3
 	} else if q.Kind == "" {
-		a.TotalTasks = 1
+		a.TotalTasks, a.ToAnswer = 1, 1
 	}
 	return a, nil
 }
 
-func TestAHostsBadgeOnlyCountsToday(t *testing.T) {
+func TestAHostsBadgeCountsTodayAndRequestsToAnswer(t *testing.T) {
 	b := newBench(t, marketplace.RoleHost, ui.InlineWork())
 	makers := map[ui.Page]ui.Maker{ui.PageHome: func(ui.Desk, ui.Route) ui.Screen { return b.page }}
 	now := b.Now()
@@ -32,5 +32,5 @@ func TestAHostsBadgeOnlyCountsToday(t *testing.T) {
 		Now: func() time.Time { return now },
 	}, ui.To(ui.PageHome))
 	t.Cleanup(b.Close)
-	expect.Equal(t, b.item("Home").Count, 1)
+	expect.Equal(t, b.item("Home").Count, 2)
 }

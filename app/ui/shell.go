@@ -274,15 +274,15 @@ func (s *Shell) Conceal() {
 	}
 }
 
-// count updates the count of urgent tasks on Home's navigation entry. The tray is told of all tasks.
+// count puts urgent tasks, and requests for the user to answer, on Home's navigation entry. The tray is told of all tasks.
 func (s *Shell) count() {
 	s.o.Work.Start(func(ctx context.Context) {
-		urgent, tasks, err := s.countTasks(ctx)
+		pressing, tasks, err := s.countTasks(ctx)
 		if err != nil && !errors.Is(err, visibility.ErrRemoved) {
 			return // the home page itself says what is wrong
 		}
 		s.o.Work.Deliver(func() {
-			s.nav.home.SetCount(urgent)
+			s.nav.home.SetCount(pressing)
 			if s.o.Counted != nil {
 				s.o.Counted(tasks)
 			}
@@ -291,10 +291,10 @@ func (s *Shell) count() {
 }
 
 // countTasks avoids wording the tasks, if the store can.
-func (s *Shell) countTasks(ctx context.Context) (urgent, all int, _ error) {
+func (s *Shell) countTasks(ctx context.Context) (pressing, all int, _ error) {
 	if store, ok := s.o.Store.(optional.Agenda); ok {
 		agenda, err := store.Agenda(ctx, today.Query{Urgent: true})
-		return agenda.TotalTasks, agenda.Separate, err
+		return agenda.TotalTasks + agenda.ToAnswer, agenda.Separate, err
 	}
 	tasks, err := s.o.Store.Today(ctx)
 	return tasks.TotalTasks, tasks.TotalTasks, err

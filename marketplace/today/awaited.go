@@ -24,3 +24,20 @@ func (r *reader) awaitedRequests(soon marketplace.Span) map[marketplace.ID]bool 
 func (t *task) asksForAnswer() bool {
 	return t.kind == marketplace.TaskAnswerRequest || t.kind == marketplace.TaskAnswerPairing
 }
+
+// countOwnAnswers leaves out urgent tasks, and the answers that a lead only records for a host or volunteer.
+func (r *reader) countOwnAnswers() (count int) {
+	ofOthers := map[marketplace.ID]bool{}
+	for i := range r.rows.CallSheet {
+		if n := &r.rows.CallSheet[i]; n.NeedsAnswer() && !n.OfTrust && n.Person != r.me.Person {
+			ofOthers[n.ID] = true
+		}
+	}
+	for i := range r.tasks {
+		t := &r.tasks[i]
+		if (t.asksForAnswer() || t.kind == marketplace.TaskAnswerChange) && !t.urgent && !ofOthers[t.about] {
+			count++
+		}
+	}
+	return count
+}

@@ -104,6 +104,7 @@ type Agenda struct {
 	GapTally string             // the first count's detail, as scripts read it
 
 	Separate int                       // the number of tasks that are not quiet, counting each room or journey of a shared task
+	ToAnswer int                       // the requests and changes that wait for this person's own answer, apart from urgent ones
 	Title    string                    // for a list of one kind, if it says more than [Kind.Headline]
 	Placing  Placing                   // for a list of the people who need a bed
 	Sites    map[marketplace.ID]string // the workplace of each arrival whose gap was worded
@@ -180,6 +181,7 @@ func AgendaOf(src Source, rows *taskrows.Rows, q Query) Agenda {
 		a.Journeys, a.GapTally = r.countJourneys(&gaps), gaps.Tally()
 	}
 	if q.Urgent || q.Arriving {
+		a.ToAnswer = r.countOwnAnswers()
 		listed = r.urgentTasks()
 	}
 	listed = slices.DeleteFunc(listed, func(t task) bool { return !q.lists(&t) })

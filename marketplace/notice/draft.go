@@ -24,6 +24,8 @@ type Draft struct {
 // secureMark in a subject makes NHSmail encrypt the email.
 const secureMark = "[secure] "
 
+const mustRegister = "Anyone outside NHSmail has to register with its encryption service to read the email."
+
 // Drafts returns an email for each call that one can replace. Nobody is chased by email, or written to after a bounce.
 // News that shows an early departure is left out, because a lead must weigh each one.
 func Drafts(all []Notice, now marketplace.Instant) (drafts []Draft) {
@@ -91,11 +93,11 @@ func (d Draft) Caution() string {
 	}
 	if d.Outside {
 		return "The email to " + d.To + " has details about the guest, and that address is not at a listed work domain. " +
-			"Settle has added [secure] to the subject, so that NHSmail encrypts it. " +
-			"If you do not use NHSmail, encrypt it another way or phone instead."
+			"Settle has added [secure] to the subject, so that NHSmail encrypts it. " + mustRegister +
+			" If you do not use NHSmail, encrypt it another way or phone instead."
 	}
 	if d.Private {
-		return "This email includes details about the guest. If you use NHSmail, add [secure] to the subject to encrypt it."
+		return "This email includes details about the guest. If you use NHSmail, add [secure] to the subject to encrypt it. " + mustRegister
 	}
 	return "This email does not name the guest. Other people may be able to read it, so do not add the guest’s name or details."
 }

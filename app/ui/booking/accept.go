@@ -32,10 +32,10 @@ func (s *screen) accept() {
 	case s.hasHost():
 		q.Title, q.Verb = "Did "+s.hostPerson()+" accept by phone?", "Record acceptance"
 		q.Toast = "You have recorded that " + s.hostPerson() + " accepted by phone."
-		q.Content = append(q.Content, paragraph("Read these details to the host first. "+whoGetsAddress("the host’s")))
+		q.Content = append(q.Content, paragraph("Read these details to the host first. "+s.whoGetsAddress("the host’s")))
 		q.Command = always(marketplace.AcceptBooking{Booking: s.b.Booking, Via: marketplace.ViaPhone})
 	default:
-		q.Content = append(q.Content, paragraph(whoGetsAddress("the room’s")))
+		q.Content = append(q.Content, paragraph(s.whoGetsAddress("the room’s")))
 	}
 	q.Show(s.desk)
 }
@@ -61,7 +61,7 @@ func (s *screen) toAgree() fyne.CanvasObject {
 
 // explainToHost says who gets the address, and what an acceptance on a second computer will wait for.
 func (s *screen) explainToHost(q *ui.ActForm) {
-	q.Content = append(q.Content, paragraph(whoGetsAddress("your")))
+	q.Content = append(q.Content, paragraph(s.whoGetsAddress("your")))
 	if s.awaitsOwnAnswer() {
 		q.Toast = "You have accepted the booking."
 	} else if keeper := s.b.Turn.Keeper; keeper.Hosts && !keeper.Here {
@@ -75,7 +75,12 @@ func (s *screen) explainToHost(q *ui.ActForm) {
 	}
 }
 
-func whoGetsAddress(whose string) string {
-	return "The guest’s leads and the coordinators will get " + whose + " address, phone number and instructions for getting in, " +
-		"to give to the guest."
+func (s *screen) whoGetsAddress(whose string) string {
+	details := "address and phone number"
+	if s.b.DoorNotes != "" {
+		details = "address, phone number and instructions for getting in"
+	} else if s.b.Address == "" { // this computer cannot read them
+		details = "address, phone number and any instructions for getting in"
+	}
+	return "The guest’s leads and the coordinators will get " + whose + " " + details + ", to give to the guest."
 }

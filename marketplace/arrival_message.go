@@ -180,7 +180,7 @@ func (c RecordMessage) Decide(v View) ([]Draft, error) {
 		return nil, err
 	case messageLabels[c.Topic] == "" || !tick.valid():
 		return nil, Errorf(Invalid, "Settle does not know what this message is about. Read the email in your mailbox.")
-	case a.Closed:
+	case !a.takesCalls():
 		return nil, a.refuseClosed(v)
 	case today >= a.Facts.At.Date()+JourneyLasts:
 		return nil, Errorf(Refused, "This person arrived over a year ago, so Settle no longer has tasks for them. Reply to their email instead.")

@@ -95,7 +95,7 @@ func (p *planner) turnFor(s *PlannedStep) ID {
 	return ID{}
 }
 
-// takesCalls reports whether a closed record is still that of someone whom a lead could phone.
+// takesCalls reports whether a closed record is still that of someone whom a lead could phone or hear from.
 func (a *Arrival) takesCalls() bool { return !a.Erased && a.JoinedTo.IsZero() }
 
 // isOver reports whether a step's reminders have stopped. Someone who has resigned is phoned while they have the room.

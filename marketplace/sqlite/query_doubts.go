@@ -109,7 +109,7 @@ func (a *asking) readDenials(ctx context.Context, rows *taskrows.Rows) error {
 	return err
 }
 
-// readClosedGuests reads the people whom journeysUnderWay leaves out, although they may be in their room.
+// readClosedGuests reads the people whom journeysUnderWay leaves out, although they may be in their room or have sent an email.
 func (a *asking) readClosedGuests(ctx context.Context, rows *taskrows.Rows) (err error) {
 	upgraded, err := a.upgradedFor(ctx, settingHappenedFrom)
 	if err != nil {
@@ -124,8 +124,8 @@ func (a *asking) readClosedGuests(ctx context.Context, rows *taskrows.Rows) (err
 	var closed where
 	closed.and("a.closed AND a.at >= ?", startOf(a.today-marketplace.JourneyLasts))
 	closed.and("(a.org IN (SELECT value FROM json_each(?)) OR ? IN (a.lead, a.pastoral))", list(a.affairs(ctx).Orgs), a.me.Person)
-	closed.and(`EXISTS (SELECT 1 FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
-		WHERE p.arrival = a.id AND p.left_on IS NULL AND b.state IN ({booking: confirmed, arrived}) AND b.ends > ?)`, rows.CallsFrom)
+	closed.and(`(a.begun AND a.joined_to IS NULL OR EXISTS (SELECT 1 FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
+		WHERE p.arrival = a.id AND p.left_on IS NULL AND b.state IN ({booking: confirmed, arrived}) AND b.ends > ?))`, rows.CallsFrom)
 	rows.ClosedGuests, err = a.journeysWhere(ctx, closed)
 	return err
 }

@@ -1,6 +1,8 @@
 package today
 
 import (
+	"slices"
+
 	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/marketplace"
 )
@@ -23,8 +25,7 @@ var messageAdvice = map[marketplace.MessageTopic]string{
 
 // findArrivalEmails finds what arrivals have sent from the links in their packs.
 func (r *reader) findArrivalEmails() {
-	for i := range r.rows.Journeys {
-		j := &r.rows.Journeys[i]
+	for _, j := range slices.Concat(r.rows.Journeys, r.rows.ClosedGuests) {
 		for _, m := range j.Messages {
 			_, wantsHelp := m.Topic.Help()
 			// Her own words may say anything, so someone must read them today.
@@ -56,7 +57,7 @@ func (r *reader) wordArrivalEmail(j *marketplace.Journey, m marketplace.ArrivalM
 	if m.Matched {
 		t.title = "Read what " + r.ArrivalName(j.Arrival) + " wrote when they asked for help"
 		t.detail += " A volunteer has now accepted. Check whether the email needs anything else."
-	} else if kind, ok := m.Topic.Help(); ok && j.Leads {
+	} else if kind, ok := m.Topic.Help(); ok && j.Leads && !j.Closed {
 		t.detail = sentences(t.detail, waiting.AnswerThem, "Keep this task until a volunteer accepts.")
 		label := "Find a " + string(m.Topic)
 		if kind == marketplace.OfferHousing {

@@ -50,7 +50,7 @@ type Rows struct {
 	Uncounted  []movedin.Doubt                             // nights that the person's guests may have slept
 	NotMovedIn map[marketplace.NotMovedIn]marketplace.Date // when a lead last said so
 
-	ClosedGuests []Journey        // of people whose record is closed, but who still have a booking
+	ClosedGuests []Journey        // of people whose record is closed, but who still have a booking or may have written
 	CallsFrom    marketplace.Date // see [marketplace.JourneyInput.Upgraded]
 	AskedFrom    marketplace.Date // when this computer stopped using a version that never asked about a stay after the first call
 

@@ -230,7 +230,8 @@ type BookingDetail struct {
 	Turn       Turn
 	Cautions   []string // for the guest's side, until the stay begins; see [Cautions]
 
-	CheckedUntil Date // see [Room]
+	CheckedUntil Date   // see [Room]
+	Provider     string // who lets a room that is not in someone's home
 
 	Tenancy string // [Room.TenancyWarning], until the booking is confirmed
 

@@ -44,14 +44,18 @@ func (p *Pack) cost(isTotal bool) []string {
 		all += s.pay.Rows(payment.ToGuest).Nights.Nights()
 	}
 	lines := []string{payment.Pounds(rent), "for " + plural.Of(paid, "night") + " from " + p.shortDay(from)}
+	billsAreExtra := slices.ContainsFunc(p.stays, func(s stay) bool { return !s.includesBills() })
 	switch {
 	case rent == 0:
 		lines = []string{"No rent", "for " + plural.Of(all, "night")}
-	case isTotal:
+	case isTotal && !billsAreExtra:
 		lines[0] += " in total"
 	}
 	if deposit > 0 {
 		lines[0] += ", plus a " + payment.Pounds(deposit) + " deposit"
+	}
+	if billsAreExtra {
+		lines = append(lines, "Bills are not included.")
 	}
 	if slices.ContainsFunc(p.stays, func(s stay) bool { return s.People > 1 && rent > 0 || s.room.ProbablyTenancy() }) {
 		lines = append(lines, "Your rent could go up.")
@@ -95,6 +99,8 @@ func (s *stay) tenantMayOweMore(today marketplace.Date) string {
 		"Ask for your leaving date to be agreed in writing."
 }
 
+func (s *stay) includesBills() bool { return s.Fold.Included&marketplace.IncludesBills != 0 }
+
 // included adds to the services that the rent's row names.
 func (s *stay) included() string {
 	label := "It includes "
@@ -105,7 +111,7 @@ func (s *stay) included() string {
 	if text != "" {
 		text += "."
 	}
-	if s.Fold.Included&marketplace.IncludesBills == 0 {
+	if !s.includesBills() {
 		return join(" ", text, "The room’s listing does not include bills, such as heating. Ask us what else you would pay.")
 	}
 	return text

@@ -47,7 +47,10 @@ func (p *Pack) news() (subject string, body layout.Email) {
 		subject, check = "Your updated arrival pack, sent "+today, "If this is not what you expected, please reply and tell us."
 		if from := p.paysFrom(); paysAnew && !from.IsZero() {
 			heading = "You pay rent from " + from.Time().Format(dayAndMonth)
-			subject, check = heading+", updated "+today, check+" Ask your host to amend any agreement that you have signed."
+			subject = heading + ", updated " + today
+			if slices.ContainsFunc(p.stays, func(s stay) bool { return s.inHome() }) {
+				check += " Ask your host to amend any agreement that you have signed."
+			}
 		}
 	}
 	body = layout.Email{{Heading: heading}, {Text: opening}, {Terms: p.travelRows()}}

@@ -26,6 +26,7 @@ func (w *world) firstCard(wanted ...string) string {
 func TestTheFirstCardFollowsThePlans(t *testing.T) {
 	lands := landing(1, 14, 9)
 	w := newWorld(t, lands)
+	w.included = m.IncludesBills
 	w.firstCard("No room is confirmed", "No driver", "900100", "Date not confirmed", "You pay\nNot confirmed")
 
 	_, booking := w.confirmedBed(lands.Date())
@@ -46,6 +47,7 @@ func TestTheFirstCardFollowsThePlans(t *testing.T) {
 func TestAHotelLeadsUntilTheMoveAndItsCostIsNotGuessed(t *testing.T) {
 	lands := landing(1, 14, 9)
 	w := newWorld(t, lands)
+	w.included = m.IncludesBills
 	w.do(payment.SetDefault{Org: "RA2", From: m.DateOf(now), Terms: m.PaymentTerms{Payer: m.PayerGuest}})
 	w.do(m.Arrange{Arrival: w.arrival, Gap: m.GapBed, Nights: m.Range{From: lands.Date(), To: lands.Date() + 3}, Address: "Invented Hotel"})
 	w.confirmedBed(lands.Date() + 3)

@@ -41,7 +41,11 @@ func (p *Pack) LinksWarning() string {
 }
 
 func (d *document) askUs() {
-	d.fold(pageAsk, d.ifHosted("A buddy, a mentor, another room", "A buddy, a mentor, a coach"))
+	summary := "A buddy, a mentor, a coach"
+	if d.mailbox() != "" && slices.ContainsFunc(d.stays, d.isToCome) {
+		summary = "A buddy, a mentor, another room"
+	}
+	d.fold(pageAsk, summary)
 	d.stress("If you do not feel safe, would like counselling or have a concern about work, phone instead of emailing.")
 	d.say("The numbers are above, and under “" + pageWrong + "” and “" + pageContacts + "”.")
 	if d.mailbox() == "" {
@@ -56,7 +60,7 @@ func (d *document) askUs() {
 	d.say("If the buttons do not work, write to " + d.mailbox() + ".")
 	tag := replylink.TagOf(d.Arrival.Arrival)
 	for i := range d.stays {
-		if s := &d.stays[i]; s.Dates.From >= d.Journey.Today {
+		if s := &d.stays[i]; d.isToCome(*s) {
 			d.heading = "Your room from " + s.Dates.String()
 			d.say(s.RoomTitle + ". You can say no, and you do not have to give a reason.")
 			d.roomLinks(s)
@@ -80,6 +84,9 @@ func (d *document) askUs() {
 	d.links(tag, marketplace.MessageWell, marketplace.MessageTalk, marketplace.MessageCall)
 }
 
+// isToCome reports whether the guest can still agree to a room, or ask for another.
+func (d *document) isToCome(s stay) bool { return s.Dates.From >= d.Journey.Today }
+
 func (d *document) roomLinks(s *stay) {
 	d.links(replylink.OfRoom(s.Booking, s.booked, s.Week), marketplace.MessageAgreed, marketplace.MessageMove)
 }
@@ -88,7 +95,8 @@ func (d *document) links(tag replylink.Tag, topics ...marketplace.MessageTopic) 
 	s := report.Section{}
 	for _, link := range replylink.GuestLinks {
 		if slices.Contains(topics, link.Topic) {
-			s.Buttons = append(s.Buttons, report.Button{Text: link.Subject, Mailto: mailto.Link(d.mailbox(), tag.Subject(link.Subject), link.Prompts)})
+			text := link.Prompts + "\n" + d.Arrival.Name + "\n"
+			s.Buttons = append(s.Buttons, report.Button{Text: link.Subject, Mailto: mailto.Link(d.mailbox(), tag.Subject(link.Subject), text)})
 		}
 	}
 	d.add(s)

@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/reply"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/safety"
@@ -133,6 +134,20 @@ func TestTheGuestAnswersAboutARoom(t *testing.T) {
 	expect.Equal(t, choice().Choice, m.WishYes)
 	expect.Equal(t, w.imports(move, agree).String(), "1 reply saved, 1 already recorded.")
 	expect.Equal(t, choice().Choice, m.WishNo)
+}
+
+func TestTheGuideOnlyPromisesWhatItHas(t *testing.T) {
+	w := newGuide(t)
+	expect.Lacks(t, w.webPage(), "a mentor, another room")
+	expect.Contains(t, w.selects(w.webPage(), "I would like a buddy", anju, ""), "\nAnju Kurian")
+	_, booking := w.confirmedBed(landing(1, 12, 9).Date())
+	w.do(payment.Set{Booking: booking, Terms: m.PaymentTerms{Payer: m.PayerGuest}})
+	page := w.webPage()
+	for _, want := range []string{"a mentor, another room", "Bills are not included.", "how to pay", "about any rent for the rest of your stay"} {
+		expect.Contains(t, page, want)
+	}
+	expect.Lacks(t, page, "pay your host")
+	expect.Lacks(t, page, "in total")
 }
 
 func TestSafetyAdviceIsNeverFoldedAndGivesPhoneNumbers(t *testing.T) {

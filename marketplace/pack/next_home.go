@@ -74,3 +74,8 @@ func (p *Pack) rightsPage() string { return p.ifHosted(pageRoom, "Your rights") 
 func (p *Pack) freeToLeave() string {
 	return p.ifHosted("You can leave at any time, without telling your host.", "")
 }
+
+// rentOnLeaving promises nothing, because the guest's agreement may not allow notice.
+func (p *Pack) rentOnLeaving() string {
+	return p.ifHosted("Once you are safe, ask "+p.rolesToAsk()[0]+" about any rent for the rest of your stay.", "")
+}

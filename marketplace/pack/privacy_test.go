@@ -104,6 +104,7 @@ func TestOnlyLeadsCreatePacksAndRoomPages(t *testing.T) {
 
 func TestAChangeToWhoPaysOutdatesAPackThatWasSent(t *testing.T) {
 	w := newWorld(t, landing(1, 14, 9))
+	w.included = m.IncludesBills
 	_, booking := w.confirmedBed(landing(1, 14, 9).Date())
 	w.do(w.pack().MarkSent())
 	outdated := func() bool { _, changed := w.pack().Sent(); return changed != "" }

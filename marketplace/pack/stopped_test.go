@@ -23,7 +23,7 @@ func (w *world) room(guests int) m.ID {
 	return w.do(m.ListRoom{
 		Facts: m.RoomFacts{
 			Home: home, HostOrg: "RA2", Supply: m.SupplyTrust, Outcode: "GU1", Area: area.Area, Guests: guests, Shared: m.SharedYes, Guards: m.Furnished,
-			Cell: m.Cell{Lat: 5124, Lon: -57},
+			Cell: m.Cell{Lat: 5124, Lon: -57}, Included: w.included,
 		},
 		Words: m.RoomWords{Title: "Attic"}, Week: 9000, Live: true, Declared: m.Declaration{Premises: m.SupplyTrust.Premises()[0]},
 		Safety: m.RoomSafety{VouchedBy: "Estates", Gas: today, SmokeAlarm: today, COAlarm: today, Electrical: today},

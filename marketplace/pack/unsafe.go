@@ -49,7 +49,7 @@ func (d *document) ifUnsafe() {
 	if roles := d.rolesToAsk(); roles[0] != anyManager {
 		next = "Then call " + strings.Join(roles, " or ") + "."
 	}
-	d.say(join(" ", d.freeToLeave(), "Go somewhere with other people, such as your hospital.", next))
+	d.say(join(" ", d.freeToLeave(), "Go somewhere with other people, such as your hospital.", next, d.rentOnLeaving()))
 	for _, c := range d.team() {
 		if c.hasPhone() && !d.Arrival.Closed {
 			d.add(report.Section{Calls: []report.Call{c.Call}})

@@ -19,6 +19,8 @@ type world struct {
 	store   *sqlite.Store
 	arrival m.ID
 	now     time.Time
+
+	included m.Included // in the rent of new rooms
 }
 
 var now = time.Date(2026, 12, 1, 9, 0, 0, 0, time.UTC)

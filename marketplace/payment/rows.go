@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/orgname"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )
@@ -18,7 +19,7 @@ const (
 	ToGuest
 )
 
-// Row is one labelled fact about a stay. Its only typed text is when the trust pays.
+// Row is one labelled fact about a stay. Its only typed texts are when the trust pays and an organisation's name.
 type Row struct {
 	Label  string // "Trust pays"
 	Value  string // "£480"
@@ -187,6 +188,10 @@ func (s Stay) trustRow(p Part, to Reader) Row {
 func (s Stay) guestRow(p Part, to Reader) Row {
 	row := p.row("Guest pays")
 	switch via := s.Terms.ViaTrust; {
+	case s.provider != "" && to == ToGuest:
+		row.Label, row.Note = "You pay "+orgname.Short(s.payee(s.provider)), "Ask your recruitment lead how to pay."
+	case s.provider != "" && to == ToStaff:
+		row.Note = "The guest pays " + s.payee(s.provider) + "."
 	case via && to == ToHost: // when the guest pays says nothing about when the host is paid
 		row.Label, row.Note = "Guest pays through the trust", WhenPaid(s.facts)
 		return row

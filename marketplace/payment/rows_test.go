@@ -41,6 +41,28 @@ func TestRowsSayWhoPaysAndWhen(t *testing.T) {
 	}
 }
 
+func TestAGuestInAnOrganisationsRoomIsToldWhoToPay(t *testing.T) {
+	for _, c := range []struct {
+		provider        string
+		via             bool
+		label, sentence string
+	}{
+		{"Royal Surrey", false, "You pay Royal Surrey", "The guest pays Royal Surrey £"},
+		{"Royal Surrey", true, "You pay Royal Surrey", "Royal Surrey pays £280"},
+		{"the university", false, "You pay the university", "The guest pays the university £"},
+		{"the university", true, "You pay Royal Surrey", "The trust then pays the university."},
+	} {
+		b := &m.BookingDetail{BookingRow: booking(1, m.StateConfirmed, first, 42), Provider: c.provider}
+		set := &m.Entry{Fact: &m.PaymentSet{Booking: b.Booking, Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 28, ViaTrust: c.via}}}
+		stay := payment.Of(m.PaymentFacts{OrgName: "Royal Surrey", Entries: []*m.Entry{set}}, b, nil)
+		row, agreement := stay.Rows(payment.ToGuest).Guest, strings.Join(stay.ForAgreement().Sentences, " ")
+		expect.Equal(t, row.Label, c.label)
+		expect.Equal(t, row.Note, "Ask your recruitment lead how to pay.")
+		expect.Contains(t, agreement, c.sentence)
+		expect.Lacks(t, agreement+stay.Rows(payment.ToStaff).Guest.Note, "host")
+	}
+}
+
 func TestAPostponedStayHasTheDefaultOfItsNewFirstNight(t *testing.T) {
 	b := &m.BookingDetail{BookingRow: booking(1, m.StateConfirmed, first, 28), Fold: m.Booking{Week: 7000}}
 	facts := m.PaymentFacts{Entries: []*m.Entry{

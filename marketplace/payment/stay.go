@@ -33,6 +33,7 @@ type Stay struct {
 	guests []sharer
 	only   marketplace.ID // see [Stay.For]
 
+	provider  string // see [marketplace.BookingDetail]
 	included  marketplace.Included
 	left      bool
 	bookedTo  marketplace.Date
@@ -96,6 +97,7 @@ func OfGuests(facts marketplace.PaymentFacts, b *marketplace.BookingDetail, othe
 	s := newStay(facts, own, func(marketplace.ID) []*Booking { return all })
 	s.priced.Earlier = b.Fold.Earlier
 	s.included, s.bookedTo = b.Fold.Included, b.Dates.To
+	s.provider = b.Provider
 	s.enteredOn = b.Fold.RequestedAt.Date()
 	s.left = !b.LeftOn.IsZero()
 	return s

@@ -132,11 +132,19 @@ func (s Stay) deposit(v voice) string {
 // sentences must not be reworded for a host: replies to earlier versions' emails quote them.
 func (s Stay) sentences(v voice) (all []string) {
 	trust, guest := s.Parts()
+	if v != toHost {
+		v.host = cmp.Or(s.provider, v.host)
+	}
+	isTrustsOwn := v.host == s.Trust
 	if s.Shared() && s.only.IsZero() && s.Recorded() {
 		all = append(all, dividedEqually+" These amounts are for the whole room.")
 	}
 	if trust != (Part{}) {
-		all = append(all, fmt.Sprintf("%s pays %s %s for %s.", s.Trust, v.host, trust.Rent, describe(trust.Nights))+s.whenSent(v))
+		pays := "pays " + v.host
+		if isTrustsOwn {
+			pays = "pays"
+		}
+		all = append(all, fmt.Sprintf("%s %s %s for %s.", s.Trust, pays, trust.Rent, describe(trust.Nights))+s.whenSent(v))
 		if guest == (Part{}) {
 			all = append(all, v.nothing)
 		}
@@ -144,20 +152,24 @@ func (s Stay) sentences(v voice) (all []string) {
 	if guest == (Part{}) {
 		return all
 	}
-	payee := v.host
-	if s.Terms.ViaTrust {
-		payee = s.Trust
-	}
-	text := fmt.Sprintf("%s %s %s for %s.", v.pays, payee, guest.Rent, describe(guest.Nights))
+	text := fmt.Sprintf("%s %s %s for %s.", v.pays, s.payee(v.host), guest.Rent, describe(guest.Nights))
 	if note := s.advanceNote(guest); note == "" {
 		text += timing(s.Terms.When, guest.Nights)
 	} else if v != toHost || !s.Terms.ViaTrust { // or else it is between the guest and the trust
 		text += " " + note
 	}
-	if s.Terms.ViaTrust {
+	if s.Terms.ViaTrust && !isTrustsOwn {
 		text += " The trust then pays " + v.host + "." + s.whenSent(v)
 	}
 	return append(all, text)
+}
+
+// payee returns who the guest pays, given who lets the room.
+func (s Stay) payee(host string) string {
+	if s.Terms.ViaTrust {
+		return s.Trust
+	}
+	return host
 }
 
 // isOnePayment reports whether the nights are within one period, so that there is nothing to split.

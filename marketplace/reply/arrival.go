@@ -107,9 +107,11 @@ func (g *guestEmail) find(v marketplace.View, id marketplace.ID) error {
 	return nil
 }
 
-// ownWords returns what she wrote, without prompts that she left empty. It is empty if she only signed her name.
+// ownWords returns what she wrote, without the name and empty prompts that a link gives. It is empty if she only signed her name.
 func (g *guestEmail) ownWords() string {
-	lines := slices.DeleteFunc(typed(strings.Split(g.lines, "\n")), g.link.IsPrompt)
+	lines := slices.DeleteFunc(typed(strings.Split(g.lines, "\n")), func(line string) bool {
+		return g.link.IsPrompt(line) || g.link.Subject != "" && sameName(line, g.guest.name)
+	})
 	if g.link.Subject != "" && read(lines, "", g.guest.name, g.Name).says() == saysNothing {
 		lines = nil
 	}

@@ -87,6 +87,9 @@ func (a *asking) fillParties(ctx context.Context, d *marketplace.BookingDetail, 
 	if d.LeadName, err = a.person(ctx, cmp.Or(successor.Person, b.Facts.Lead)); err != nil {
 		return err
 	}
+	if d.Provider, err = a.provider(ctx, r); err != nil {
+		return err
+	}
 	d.KeptDays = a.sys.Retention(b.Facts.GuestOrg)
 	if d.Guardians, err = a.guardians(ctx, b.Facts.GuestOrg); err != nil {
 		return err
@@ -154,6 +157,18 @@ func (a *asking) fillParties(ctx context.Context, d *marketplace.BookingDetail, 
 		return a.fillSentPhone(ctx, d, r)
 	}
 	return nil
+}
+
+// provider names the organisation that lets a room. It is empty for a room in someone's home.
+func (a *asking) provider(ctx context.Context, r *marketplace.Room) (string, error) {
+	org, known := a.sys.Orgs[r.Facts.HostOrg]
+	switch {
+	case r.Facts.Supply == marketplace.SupplyHome:
+		return "", nil
+	case r.Facts.Supply == marketplace.SupplyUniversity && (!known || org.Type != marketplace.OrgUniversity): // a trust has listed it
+		return "the university", nil
+	}
+	return a.org(ctx, a.sys.OrgOn(r.Facts.HostOrg, a.today))
 }
 
 // wayIn returns the details that the guest's side was sent. The way into one house is never given with another's address.

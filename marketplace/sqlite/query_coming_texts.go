@@ -240,8 +240,10 @@ func (a *asking) whoPaysBefore(ctx context.Context, booking marketplace.ID, depa
 	src.keep(err)
 	facts.ImportedNights, err = a.importedNights(ctx, facts)
 	src.keep(err)
-	if _, b := src.Booking(booking); b != nil {
+	if room, b := src.Booking(booking); b != nil {
 		d.Fold = *b
+		d.Provider, err = a.provider(ctx, room)
+		src.keep(err)
 	}
 	if d.Fold.Dues = rows[own].Dues; !d.ArrivedOn.IsZero() {
 		dues, err := a.dues(ctx, booking)

@@ -130,6 +130,9 @@ func mustArrive(k marketplace.NoticeKey) bool {
 	return isNeededToTravel(k) || k.Kind == kindConfirmed && k.Cause != 0
 }
 
+// IsChange reports whether the notice replaces the dates or sums in earlier emails.
+func (n *Notice) IsChange() bool { return mustArrive(n.Key) && n.Key.Kind != kindIntroduction }
+
 // IsUntold reports whether the host or volunteer has yet to hear who is coming, or that the landing has changed.
 func (a *Agreement) IsUntold(now marketplace.Instant) bool {
 	return slices.ContainsFunc(a.currentNotices(now), func(n Notice) bool {

@@ -11,12 +11,15 @@ import (
 // A subject gives the event and its date, so that no 2 about a stay are alike. It has no name or typed text, and never
 // the day on which a guest left early.
 
-func (n *Notice) subject() string {
+func (n *Notice) subject() string { return n.tag().Subject(n.Event()) }
+
+// Event returns the subject without its tag.
+func (n *Notice) Event() string {
 	event, asks := strings.CutSuffix(n.wording().subject, "?")
 	if event = n.withDate(event); asks {
 		event += "?"
 	}
-	return n.tag().Subject(event)
+	return event
 }
 
 func (n *Notice) withDate(event string) string {

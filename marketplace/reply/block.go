@@ -35,13 +35,14 @@ func hasAny(text string, words []string) bool {
 }
 
 // sortLines adds the lines that were not understood, in the order in which they were written.
-func (r *reading) sortLines(lines []typedLine, name []string) {
+func (r *reading) sortLines(lines []typedLine, name, either []string) {
 	top, last := signedAt(lines, name), -1
 	for i, line := range lines {
 		if line.detail {
 			last = i
 		}
 	}
+	r.stray = hasStrayLine(lines, top)
 	named, phoned, atWork := false, false, false
 	for i, line := range lines {
 		named, phoned = named || line.named, phoned || line.detail && phoneNumber.MatchString(line.text)
@@ -49,13 +50,17 @@ func (r *reading) sortLines(lines []typedLine, name []string) {
 		atWork = atWork || i > top && (line.detail || lines[i-1].nameplate && isCaption(line.text, 0))
 		town := i > top && i < last && mailfile.Site.MatchString(lines[i-1].text) && !strings.Contains(line.text, " ") &&
 			isCaption(line.text, 0) && !isClause(line.text) && !weekday.MatchString(line.text) && !hasSymbol(line.text)
-		if line.clear || named && (line.detail || town) {
+		isChange := line.announcesChange(either)
+		if !isChange && (line.clear || named && (line.detail || town)) {
 			continue
 		}
 		r.doubtful = append(r.doubtful, line.text)
 		r.extra = r.extra || i < top && !line.legal
 		n := note{text: line.text, atWork: atWork}
 		switch text := nounInTitle.ReplaceAllString(contact.ReplaceAllString(line.text, ""), "XX"); {
+		case isChange:
+			n.isChange = true
+			r.message, r.notes = true, append(r.notes, n)
 		case line.courtesy, (i > top || line.legal && top == len(lines) && len(text) > wrapsAt) && isStandardText(line):
 		case isPointed(line.text), hasHedge(ofHabit.ReplaceAllString(text, "")):
 			r.message, r.notes = true, append(r.notes, n)

@@ -13,6 +13,11 @@ func (p *planner) bounces(m Message, items []Item) ([]Item, error) {
 	if err := p.readSenders(); err != nil {
 		return nil, err
 	}
+	if p.former == nil {
+		if err := p.store.WithView(p.ctx, p.readFormerAddresses); err != nil {
+			return nil, err
+		}
+	}
 	listed, failed := items != nil, strings.TrimSpace(m.failed)
 	toHelper := listed
 	for _, who := range p.mentioned(cmp.Or(failed, m.Body)) {

@@ -17,6 +17,8 @@ import (
 type note struct {
 	text   string
 	atWork bool // it is below a job title, workplace or phone number, where trusts put their slogans
+
+	isChange bool // see [typedLine.announcesChange]
 }
 
 var (

@@ -67,7 +67,7 @@ func (it *Item) readReply(s subject, q *question, sent string) (r reading, isNew
 	if !w.isOnlyThanks(q.lead+" "+leadIn(it.Body), q.name, organisation.ReplaceAllString(it.Name, "")) {
 		return r, true
 	}
-	it.doubtful = ""
+	it.doubtful, it.isThanks = "", true
 	return r, false
 }
 
@@ -75,6 +75,7 @@ func (it *Item) readReply(s subject, q *question, sent string) (r reading, isNew
 func (p *planner) decide(m Message, s subject, q *question, sent string) Item {
 	it := Item{Message: m, Outcome: ToDecide, About: q.about, IsBooking: q.booking, Summary: q.summary, question: q}
 	n, now := q.open, p.now
+	s.edited = s.edited || !s.isHarmless(q.events(), q.name, q.lead)
 	r, isNews := it.readReply(s, q, sent)
 	if isNews {
 		it.task.sender = q.record

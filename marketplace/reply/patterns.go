@@ -3,6 +3,7 @@ package reply
 import (
 	_ "embed"
 	"strings"
+	"sync"
 
 	"settle.example/settle/internal/lazy/regexp"
 )
@@ -37,16 +38,26 @@ var (
 
 // pattern is [letters] with a 0 for each number, weekday and month.
 func pattern(line string) string {
-	line = stepNumber.ReplaceAllString(addedLink.ReplaceAllString(line, ""), "")
-	return letters(rowMarks.Replace(figure.ReplaceAllString(line, "0")))
+	return letters(rowMarks.Replace(figure.ReplaceAllString(withoutAdditions(line), "0")))
 }
+
+func withoutAdditions(line string) string {
+	return stepNumber.ReplaceAllString(addedLink.ReplaceAllString(line, ""), "")
+}
+
+var ownPatterns = sync.OnceValue(func() (all []string) {
+	for _, sentence := range sentencesOf(ownLines) {
+		all = append(all, pattern(sentence))
+	}
+	return all
+})
 
 // withoutNames gives everyone in Settle's lines the same name, unless someone seems to have typed after it.
 func withoutNames(text string) string {
 	return namesInLine.ReplaceAllStringFunc(text, func(found string) string {
 		name := strings.Join(namesInLine.FindStringSubmatch(found)[1:], "")
 		isTitle := strings.HasSuffix(found, `"`)
-		if !isTitle && (hasHedge(name) || hasAny(name, newsWords)) {
+		if !isTitle && (hasHedge(name) || changeWords.MatchString(name)) {
 			return found
 		}
 		at := strings.LastIndex(found, name)
@@ -57,7 +68,7 @@ func withoutNames(text string) string {
 // leadIn returns whoever signed a quoted email, who may not be the booking's lead.
 func leadIn(body string) string {
 	if found := signedBy.FindStringSubmatch(body); found != nil {
-		return found[1]
+		return oneLine(found[1], maxShown)
 	}
 	return ""
 }

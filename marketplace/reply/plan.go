@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/feature/thanks"
 	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
@@ -56,6 +57,7 @@ type Item struct {
 	lines, doubtful   string // that Settle did not write, and those of them that it cannot classify
 	declines, isOffer bool
 	contradicts       bool // they selected Accept, but their words refuse
+	isThanks          bool // unless they have changed a quoted figure
 	away              bool // it is an automatic reply from someone who owes an answer
 	rank              rank
 }
@@ -161,14 +163,18 @@ type planner struct {
 	known   map[string][]*question     // by reference
 	outings map[replylink.Tag][]string // the references that an outing's tag covers
 	senders map[string]sender          // by address and by name; nil until they are needed
-	open    []openRecord               // those of arrivals are read with the senders
+	former  map[string]sender          // by an address that has since been corrected; nil until there is a bounce
+	notices []notice.Notice            // read with the senders
+	user    string                     // whose name a host may thank; read with the senders
+	rent    map[rentMonth][]thanks.RentEmail
+	open    []openRecord // those of arrivals are read with the senders
 
 	hasColleagues bool // in open
 }
 
 // Preview decides each email, and saves nothing.
 func Preview(ctx context.Context, store Store, mail Mail) (*Plan, error) {
-	p := planner{ctx: ctx, store: store, known: map[string][]*question{}}
+	p := planner{ctx: ctx, store: store, known: map[string][]*question{}, rent: map[rentMonth][]thanks.RentEmail{}}
 	err := store.WithView(ctx, func(v marketplace.View) error {
 		if roles := v.Actor().Roles; !roles.Has(marketplace.RoleLead) && !roles.Has(marketplace.RoleCoordinator) {
 			return marketplace.Errorf(marketplace.NotAllowed, "Only a lead or coordinator can import replies. Ask one of them.")
@@ -226,8 +232,11 @@ func (p *planner) itemsOf(m Message, references []string) (items []Item, err err
 	if group := p.outings[s.tag]; group != nil {
 		items, references = p.decideOuting(m, s, group), nil
 	}
-	items = append(items, p.decideEach(m, s, references)...)
+	each, err := p.decideEach(m, s, references)
+	items = append(items, each...)
 	switch {
+	case err != nil:
+		return nil, err
 	case m.bounced:
 		return p.bounces(m, items)
 	case s.tag.Reference == "" && signup.IsEmail(m.Body):
@@ -240,7 +249,7 @@ func (p *planner) itemsOf(m Message, references []string) (items []Item, err err
 }
 
 // decideEach lists an email under each record that it refers to. They share one task.
-func (p *planner) decideEach(m Message, s subject, references []string) (items []Item) {
+func (p *planner) decideEach(m Message, s subject, references []string) (items []Item, _ error) {
 	var asked []*question
 	var bookings []marketplace.ID
 	var sent strings.Builder
@@ -256,9 +265,12 @@ func (p *planner) decideEach(m Message, s subject, references []string) (items [
 	for _, q := range asked {
 		it := p.decide(m, s, q, sent.String())
 		it.task.bookings = &bookings
+		if err := p.checkFigures(&it, s, sent.String()); err != nil {
+			return nil, err
+		}
 		items = append(items, it)
 	}
-	return items
+	return items, nil
 }
 
 const unknownReference = "Settle cannot find a request with this reference. " +
@@ -296,17 +308,20 @@ func (p *Plan) tryCommands(v marketplace.View) error {
 	return nil
 }
 
-// refusedBy leaves the reply to the lead if a rule refused it. It returns false for any other error.
-func (it *Item) refusedBy(err error) bool {
-	code := marketplace.CodeOf(err)
-	if !slices.Contains([]marketplace.Code{
+func isRuleRefusal(err error) bool {
+	return slices.Contains([]marketplace.Code{
 		marketplace.Invalid, marketplace.NotFound, marketplace.Refused, marketplace.NotAllowed, marketplace.NotFree,
 		marketplace.OverCap, marketplace.Changed,
-	}, code) {
+	}, marketplace.CodeOf(err))
+}
+
+// refusedBy leaves the reply to the lead if a rule refused it. It returns false for any other error.
+func (it *Item) refusedBy(err error) bool {
+	if !isRuleRefusal(err) {
 		return false
 	}
 	it.Outcome, it.Reason = ToDecide, marketplace.Sentence(err)
-	if code == marketplace.Invalid && it.Request != nil && it.Request.AsksDriver() {
+	if marketplace.CodeOf(err) == marketplace.Invalid && it.Request != nil && it.Request.AsksDriver() {
 		it.command = nil
 		it.Reason = "The phone number recorded for this driver is not valid. Record their answer with the right number."
 	} else {

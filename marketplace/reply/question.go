@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/helpwords"
@@ -40,6 +41,7 @@ type question struct {
 	isLater    bool              // it asks whether a guest can come later
 	check      string            // of the new time
 	sent, lead string            // what Settle may have written, and who for
+	notices    []notice.Notice   // that those emails gave
 }
 
 const (
@@ -87,6 +89,7 @@ func questions(v marketplace.View, id marketplace.ID, notices []notice.Notice) (
 	}
 	for _, q := range all {
 		q.name, q.record, q.guestOrg = text[marketplace.FieldName], cmp.Or(all[0].person, all[0].record), all[0].guestOrg
+		q.notices = notices
 		for i := range notices {
 			n := &notices[i]
 			q.sent, q.lead, q.request = q.sent+n.Wordings(), n.LeadName, n.Agreement
@@ -100,6 +103,27 @@ func questions(v marketplace.View, id marketplace.ID, notices []notice.Notice) (
 		}
 	}
 	return all, err
+}
+
+// events returns the subjects of the record's emails, a line each.
+func (q *question) events() (all string) {
+	for i := range q.notices {
+		all += q.notices[i].Event() + "\n"
+	}
+	return all
+}
+
+// isOutdated reports whether the plans have changed since the email with this subject, whose figures are then not known.
+func (q *question) isOutdated(s subject) bool {
+	inOrder := slices.SortedStableFunc(slices.Values(q.notices), func(x, y notice.Notice) int { return cmp.Compare(x.At, y.At) })
+	for _, n := range slices.Backward(inOrder) {
+		if strings.HasSuffix(letters(s.text), letters(n.Event())) {
+			return false
+		} else if n.IsChange() {
+			return true
+		}
+	}
+	return false
 }
 
 func (q *question) isAskedBy(n *notice.Notice) bool {
@@ -122,7 +146,7 @@ func choose(all []*question, s subject) *question {
 	if i := slices.IndexFunc(all, func(q *question) bool { return q.isChange(check) }); i >= 0 {
 		return all[i]
 	}
-	if i := slices.IndexFunc(all, func(q *question) bool { return q.open != nil }); i >= 0 && check == "" && !s.isAboutRent() {
+	if i := slices.IndexFunc(all, func(q *question) bool { return q.open != nil }); i >= 0 && check == "" && s.rentMonth().IsZero() {
 		return all[i]
 	}
 	return all[0]

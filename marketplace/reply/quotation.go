@@ -48,7 +48,7 @@ func (m *Message) readByPattern(sent string) writing {
 	own, quoted := m.divide()
 	unnamed := strings.Split(withoutNames(strings.Join(quoted, "\n")), "\n")
 	inside, below := notSent(quoted, unnamed, withoutNames(sent)+ownLines, pattern)
-	if typed(slices.Concat(own, inside)) == nil { // they may have typed over a figure, and added nothing
+	if typed(slices.Concat(own, inside)) == nil { // their answer must be somewhere in the quotation
 		return m.readWriting(sent)
 	}
 	return writing{own, inside, below}
@@ -108,6 +108,10 @@ func letters(line string) string {
 	return all.String()[1:]
 }
 
+func sentencesOf(text string) []string {
+	return slices.Compact(slices.Sorted(strings.SplitSeq(sentenceEnd.Replace(text), "\n")))
+}
+
 // notSent returns the lines that are not made up of whole sentences that were sent, however they are wrapped.
 // It judges each line by the key of its counterpart in compared.
 func notSent(lines, compared []string, sent string, keyOf func(string) string) (inside, below []string) {
@@ -123,7 +127,7 @@ func notSent(lines, compared []string, sent string, keyOf func(string) string) (
 	for _, at := range append(answerBy.FindAllStringIndex(text, -1), leadsNumber.FindAllStringIndex(text, -1)...) {
 		clear(left[at[0]:at[1]])
 	}
-	for _, sentence := range slices.Compact(slices.Sorted(strings.SplitSeq(sentenceEnd.Replace(sent), "\n"))) {
+	for _, sentence := range sentencesOf(sent) {
 		for key, from := keyOf(sentence), 0; strings.Trim(key, "0") != ""; from += len(key) {
 			at := strings.Index(text[from:], key)
 			if at < 0 {

@@ -58,6 +58,9 @@ func isRefusal(notes []note) bool {
 
 // rank places a note that comes with an answer, which was either typed or chosen with a link.
 func (n note) rank(answer meaning, byLink bool, writer string) rank {
+	if n.isChange {
+		return max(withStatement, note{text: n.text, atWork: n.atWork}.rank(answer, byLink, writer))
+	}
 	text := appName.ReplaceAllString(n.text, "")
 	if hasAny(text, []string{"please"}) && hasAny(text, []string{"me", "my"}) && !workPattern.MatchString(text) {
 		return withCondition // they ask the lead to do something

@@ -6,20 +6,22 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/feature/thanks"
 	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/mailfile"
 	"settle.example/settle/marketplace/internal/replylink"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/signup"
 )
 
-// Records is the part of a [Store] that finds every known sender, and reads many requests at once.
+// Records is the part of a [Store] that finds every known sender, and reads many requests or rent emails at once.
 type Records interface {
+	payment.MonthSource
+	thanks.RentSource
 	Arrivals(context.Context, marketplace.ArrivalFilter) ([]marketplace.ArrivalRow, error)
 	Rooms(context.Context, marketplace.RoomFilter) ([]marketplace.RoomRow, error)
-	// Requests returns the notices of each booking or pairing, followed by its [notice.Agreement.Request].
-	Requests(context.Context, []marketplace.ID) (map[marketplace.ID][]notice.Notice, error)
 }
 
 // sender is someone whose address or name the user can read.
@@ -29,6 +31,15 @@ type sender struct {
 	arrivals []marketplace.ID // all that have this address or name
 	helps    bool             // as a host or volunteer
 	notices  []notice.Notice  // the current ones
+	isFormer bool             // those went to an address that has since been corrected
+}
+
+// with adds someone who has the same address or name.
+func (s sender) with(other sender) sender {
+	return sender{
+		cmp.Or(s.name, other.name), cmp.Or(s.person, other.person), slices.Concat(s.arrivals, other.arrivals),
+		s.helps || other.helps, append(s.notices, other.notices...), s.isFormer || other.isFormer,
+	}
 }
 
 // readSenders lists everyone by address and by name. It is only needed for an email that no reference explains.
@@ -39,15 +50,13 @@ func (p *planner) readSenders() error {
 	p.senders = map[string]sender{}
 	add := func(address string, who sender) {
 		for _, key := range []string{strings.ToLower(strings.TrimSpace(address)), nameKey(who.name)} {
-			if was := p.senders[key]; key != "" {
-				p.senders[key] = sender{
-					cmp.Or(was.name, who.name), cmp.Or(was.person, who.person), slices.Concat(was.arrivals, who.arrivals),
-					was.helps || who.helps, append(was.notices, who.notices...),
-				}
+			if key != "" {
+				p.senders[key] = p.senders[key].with(who)
 			}
 		}
 	}
 	notices, err := p.store.Notices(p.ctx, marketplace.ID{})
+	p.notices = notices
 	for i, n := range notices {
 		add(n.Email, sender{name: n.Name, person: n.Person, notices: notices[i : i+1]})
 	}
@@ -75,6 +84,9 @@ func (p *planner) readSenders() error {
 			if err := cmp.Or(textErr, err); err != nil {
 				return err
 			}
+			if id == v.Actor().Person {
+				p.user = text[marketplace.FieldName]
+			}
 			add(contact.Email, sender{name: text[marketplace.FieldName], person: id, helps: person.Roles.Has(marketplace.RoleHost | marketplace.RoleVolunteer)})
 		}
 		return nil
@@ -96,7 +108,11 @@ var anyAddress = regexp.MustCompile(`\w[\w.+'-]*@[\w.-]*\w`)
 func (p *planner) mentioned(text string) (all []sender) {
 	seen := map[string]bool{}
 	for _, address := range anyAddress.FindAllString(strings.ToLower(text), -1) {
-		if who, known := p.senders[address]; known && !seen[address] && len(all) < maxQuoted {
+		who, known := p.senders[address]
+		if !known {
+			who, known = p.former[address]
+		}
+		if known && !seen[address] && len(all) < maxQuoted {
 			who.name = cmp.Or(who.name, address)
 			seen[address], all = true, append(all, who)
 		}
@@ -104,21 +120,35 @@ func (p *planner) mentioned(text string) (all []sender) {
 	return all
 }
 
+// guestAmong returns the only record, or the only open one of someone who has come back. Otherwise it is zero.
+func (p *planner) guestAmong(arrivals []marketplace.ID) marketplace.ID {
+	if len(arrivals) > 1 {
+		arrivals = slices.DeleteFunc(slices.Clone(arrivals), func(id marketplace.ID) bool {
+			return !slices.ContainsFunc(p.open, func(r openRecord) bool { return r.id == id })
+		})
+	}
+	if len(arrivals) != 1 {
+		return marketplace.ID{}
+	}
+	return arrivals[0]
+}
+
 // unasked deals with an email that answers no request.
 func (p *planner) unasked(m Message, s subject, hasReference bool) (Item, error) {
 	it, err := newItem(m, ToDecide, ""), p.readSenders()
-	switch who, known := p.senderOf(&m); {
+	who, known := p.senderOf(&m)
+	switch guest := p.guestAmong(who.arrivals); {
 	case err != nil:
-	case len(who.arrivals) == 1:
-		return p.aboutGuest(m, s, replylink.GuestLink{Topic: marketplace.MessageOther}, who.arrivals[0])
+	case !guest.IsZero():
+		return p.aboutGuest(m, s, replylink.GuestLink{Topic: marketplace.MessageOther}, guest)
 	case hasReference:
 		it.Reason = unknownReference
 	case known:
 		it.Reason = "This email seems to be from " + cmp.Or(who.name, "a host") + ", and does not answer a request. " +
 			"Read it and reply from your mailbox."
 		it.nameAgreements(who)
-		if who.helps && m.hasNews(s, who.name) {
-			it.task.sender = who.person
+		if who.helps {
+			err = p.checkNews(&it, s, who)
 		}
 	case m.unsorted:
 		it.Reason = "Settle cannot tell who sent the first rows. Copy them again with the From and Subject headings."
@@ -130,15 +160,30 @@ func (p *planner) unasked(m Message, s subject, hasReference bool) (Item, error)
 	return it, err
 }
 
-// hasNews ignores any quotation, because Settle cannot tell what was sent. An "OK" may answer a question in it.
-func (m *Message) hasNews(s subject, name string) bool {
-	own, _ := m.divide()
-	if asked := strings.Contains(m.Subject+m.Body, "?"); !asked && !m.unseen && (writing{own: own}).isOnlyThanks(leadIn(m.Body), name) {
-		return false
+// checkNews only reads the figures of a quotation, because Settle cannot tell what was sent. An "OK" may answer a question in it.
+func (p *planner) checkNews(it *Item, s subject, who sender) error {
+	own, quoted := it.divide()
+	sent, err := p.paymentEmail(s, who.person)
+	r := read(own, p.user, who.name)
+	answers := strings.Contains(it.Subject+it.Body, "?") && r.isNews(s, saysNothing, false)
+	isHidden := it.unseen || it.partial || typed(own) == nil && quoted != nil
+	keepsSubject := s.replied && it.quotesSubject(s) || s.isHarmless("", who.name, p.user)
+	if changedLines(quoted, sent) != nil {
+		it.task.advice = figuresDiffer
 	}
-	r := read(own, "", name)
-	return r.answer == saysNo || r.isNews(s, saysNothing, m.unseen)
+	if answers || isHidden || !keepsSubject || it.task.advice != "" || !(writing{own: own}).isOnlyThanks(p.user+" "+leadIn(it.Body), who.name) {
+		it.task.sender = who.person
+	}
+	return err
 }
+
+// quotesSubject reports whether the email that is being answered had the same subject.
+func (m *Message) quotesSubject(s subject) bool {
+	found := quotedSubject.FindStringSubmatch(m.Body)
+	return found != nil && letters(readSubject(found[1]).text) == letters(s.text)
+}
+
+var quotedSubject = regexp.MustCompile(`(?im)^[>* ]*subject:\*?(.*)`)
 
 const isAutomatic = "This is an automatic email, such as an out-of-office reply."
 
@@ -198,6 +243,9 @@ func (p *planner) untell(it *Item, who sender) bool {
 		sent = marketplace.InstantOf(it.sent)
 	}
 	untold := notice.Bounced(who.notices, who.person, sent)
+	for i := 0; i < len(untold) && who.isFormer; i++ {
+		untold[i].Address = marketplace.Ref{} // their present address has not failed
+	}
 	if len(untold) > 0 {
 		it.Outcome, it.command = Ready, untold
 		it.Summary = cmp.Or(it.Summary, who.name+" has not had the latest news.")

@@ -12,7 +12,8 @@ import (
 )
 
 var (
-	contact = regexp.MustCompile(`\S+@\S+|\S*(https?:|www\.|\[cid:|<tel:)\S+|\[image:[^\]]*\]|` +
+	// contact never looks past a bracket, or each of many pictures would be searched to the end of the line.
+	contact = regexp.MustCompile(`[^\s\]]+@\S+|[^\s\]]*(https?:|www\.|\[cid:|<tel:)\S+|\[image:[^\][]*\]|` +
 		`(?i)\(?\b(she/her|he/him|they/them)\b\S*|^\W*work\w* \w+:`)
 	postscript = regexp.MustCompile(`(?i)^\W*(p\.? ?p?s|n\.?b)\b`)
 	kisses     = regexp.MustCompile(`(?i)(^| )x{1,3}$`)

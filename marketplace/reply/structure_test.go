@@ -62,6 +62,7 @@ func TestWordsBelowASignatureAreAMessage(t *testing.T) {
 	for _, words := range []string{
 		"Actually I am on nights, cannot do it", "Does she smoke?", "Women only", "Rent: £120", "Room Now Let", "Bills Extra",
 		"The boiler is broken", "In hospital", "I work that day", "Please ignore this email", "👎",
+		"New mobile: 07700 900999",
 	} {
 		for _, gap := range []string{"", "\n"} {
 			plan := o.preview(o.email("Accept TAG", signature+gap+words))

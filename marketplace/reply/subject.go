@@ -1,8 +1,10 @@
 package reply
 
 import (
+	_ "embed"
 	"slices"
 	"strings"
+	"time"
 
 	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace/internal/replylink"
@@ -31,7 +33,11 @@ var (
 	bounceSubject  = regexp.MustCompile(`(?i)^\W*(undeliver|delivery status notification|mail delivery fail)`)
 )
 
+// maxSubject limits how much of a subject is read, in bytes.
+const maxSubject = 2000
+
 func readSubject(line string) (s subject) {
+	line = line[:min(len(line), maxSubject)]
 	for {
 		prefix := subjectPrefix.FindStringSubmatch(line)
 		if prefix == nil {
@@ -61,9 +67,35 @@ func readSubject(line string) (s subject) {
 // is reports whether the email was started from the link with this action.
 func (s subject) is(action string) bool { return s.action == written.Fold(action) }
 
-// isAboutRent reports whether it is the subject of a month's rent email, which asks for no answer.
-func (s subject) isAboutRent() bool {
-	return s.tag.Reference == "" && strings.Contains(s.words, "your rent for ")
+// rentMonth returns the month of a rent email, which asks for no answer. It is zero for any other subject.
+func (s subject) rentMonth() (month time.Time) {
+	if found := rentSubject.FindStringSubmatch(s.words); found != nil && s.tag.Reference == "" {
+		month, _ = time.Parse("January 2006", found[1])
+	}
+	return month
+}
+
+// ownSubjects has an example of each subject that a booking or match may no longer give. None of them is bad news.
+//
+//go:embed subjects.txt
+var ownSubjects string
+
+var (
+	rentSubject = regexp.MustCompile(`your rent for (\w+ \d{4})`)
+	// aroundEvent is what Settle adds to a subject. It matches a [pattern].
+	aroundEvent = regexp.MustCompile(`^(practice)?(reminder)?|updated00(at0)?$`)
+)
+
+// isHarmless reports whether the subject is thanks, or one that Settle wrote, which may have been cut short. events are
+// those of the record that it is about.
+func (s subject) isHarmless(events string, names ...string) bool {
+	key := aroundEvent.ReplaceAllString(pattern(s.text), "")
+	for own := range strings.Lines(events + ownSubjects) {
+		if strings.HasPrefix(aroundEvent.ReplaceAllString(pattern(own), ""), key) {
+			return true
+		}
+	}
+	return writing{own: []string{s.text}}.isOnlyThanks("", names...)
 }
 
 var quotedReference = regexp.MustCompile(`(?i)Reference:\s*([0-9a-f]{10})\b`)

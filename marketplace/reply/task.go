@@ -30,7 +30,7 @@ type task struct {
 // isNews is false for thanks, and for the answer that is already recorded.
 func (r reading) isNews(s subject, recorded meaning, unseen bool) bool {
 	if r.proposed == saysNothing || s.tag.Check == "" && r.proposed == recorded { // it answers no question
-		return r.message || unseen || hasAny(strings.Join(r.doubtful, " "), newsWords)
+		return r.message || r.stray || unseen
 	}
 	return r.proposed != recorded || r.rank > inOwnWords
 }
@@ -99,6 +99,8 @@ func (it *Item) reminder(v marketplace.View, email diary.Email) (_ diary.Add, er
 	theirs := (it.theirs || it.isFrom(q.name, contact.Email)) && !it.attached && !readSubject(it.Subject).forwarded
 	if theirs && !it.About.IsZero() && it.Excerpt() != "" {
 		text = "They wrote: “" + it.Excerpt() + "” The subject was “" + it.Subject + "”."
+	} else if theirs && !it.About.IsZero() {
+		text += " The subject was “" + it.Subject + "”."
 	}
 	if !it.sent.IsZero() {
 		text += " It was sent on " + marketplace.InstantOf(it.sent).String() + "."

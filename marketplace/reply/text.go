@@ -132,6 +132,7 @@ type reading struct {
 	message  bool     // some of those do not look like part of a signature
 	notes    []note   // those lines
 	extra    bool     // a line above the signature has a word that is not understood, even if it may be a courtesy
+	stray    bool     // a line below the name is not plainly part of a signature
 	unsure   bool     // the answer itself is in doubt
 	proposed meaning  // the answer, or a guess at it
 	rank     rank
@@ -143,6 +144,9 @@ func (r reading) says() meaning {
 	}
 	return r.answer
 }
+
+// mostNames stops a long list of words from being learnt as short names, which every later word is compared with.
+const mostNames = 20
 
 // read classifies lines that were written to a lead. names are those that the writer might sign with.
 func read(text []string, lead string, names ...string) (r reading) {
@@ -162,7 +166,7 @@ func read(text []string, lead string, names ...string) (r reading) {
 		}
 		l.clear = found != saysMore || isNameplate(line, name)
 		if !l.clear && !inFull {
-			if short := shortName(line, name, closing || kisses.MatchString(l.text)); short != "" {
+			if short := shortName(line, name, closing || kisses.MatchString(l.text)); short != "" && len(name) < mostNames {
 				name = append(name, short)
 			}
 			if found, named = readLine(line, name); found == saysMore {
@@ -179,7 +183,7 @@ func read(text []string, lead string, names ...string) (r reading) {
 		}
 		closing = found == saysNothing && !named && line != ""
 	}
-	r.sortLines(lines, name)
+	r.sortLines(lines, name, either)
 	return r
 }
 

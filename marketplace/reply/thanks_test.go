@@ -48,11 +48,22 @@ func TestOnlyThanksAndPlainAgreementNeedNoTask(t *testing.T) {
 			"Thanks", "OK", "ok thanks Ann", "All correct", "That’s right, thank you", "Yes, all correct.", "Great, thank you so much!", "👍",
 			"Hi Ann,\n\nThanks for letting me know. Looks fine.\n\nKind regards\nPriya", "No problem", "Noted with thanks\n\nSent from my iPhone",
 			"Thank you\n\nPriya Nair\nStaff nurse, Ward 5\nTel: 01632 960123", "Thanks\nPriya\n" + footer,
+			"Thank you, payment received.", "Confirmed, thanks", "Hi Ann, I can confirm this is correct.", "No changes, thanks",
+			"All good here", "Looks right to me", "Ta\nPriya Nair\nMidwife\n01632 960123 x2231",
+			"Good morning Ann,\n\nThank you\n\nPriya\n07700 900101",
+			"Thanks\n\nPriya Nair\nBank Nurse\nNew Cross Hospital\n12 New Road\nWV10 0QP", "Thank you\n\nYahoo Mail: Search, organise, conquer",
+			"[like] Priya Nair reacted to your message:", "[heart]\tNAIR, Priya (EXAMPLE TRUST) reacted to your message:",
+			"👍\n\nPriya Nair reacted via Gmail\n<https://example.org/gmail>",
 		},
 		false: {
 			"No", "No thanks", "Not correct", "Please correct", "Correct please", "Incorrect, thanks", "OK?", "Thanks, left", "Departed, thanks",
 			"She left on the 12th", "All correct except the nights", "OK but she is staying longer", "Guest departed,\nPriya", "👎",
 			"Thanks\nPriya\nPS she never came", "Right, 10 nights", "", "Fine until the 12th",
+			"Payment not received", "No payment received", "I cannot confirm", "I can confirm she has left", "Payment received?",
+			"Thanks\nPriya\n\nNew address: 77 Sample Street, Woking GU21 6AA", "Thanks\nPriya\n77 Sample Street", "Thanks\nPriya\nUse 07700 900999",
+			"Thanks\nPriya Nair - New mobile 07700 900999", "Thanks\nPriya Nair\nStaff nurse\nSort code 12-34-56", "Thanks\nPriya Nair\nBoiler Broken",
+			"Thanks\nPriya\nAnjali In Hospital", "Thanks\nPriya Nair\nMidwife\nTel: 01632 960123\n5 Mill Lane", "Thanks\nPriya Nair\nMidwife\nRing 07700 900999",
+			"[sad] NAIR, Priya (ROYAL SURREY NHS FOUNDATION TRUST) reacted to your message:", "😊\n\nPriya Nair reacted via Gmail",
 		},
 	} {
 		for _, words := range replies {

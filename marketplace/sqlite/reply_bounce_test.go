@@ -6,6 +6,7 @@ import (
 
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
 	arrivalpack "settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/reply"
 )
@@ -77,6 +78,23 @@ var bouncedPacks = map[string]func(*plan){
 		p.equal(p.saveReport(report), 0)
 		p.equal(p.tasksOf(p.lead, "send_update"), 0)
 	},
+	"her address was corrected before the report was imported": func(p *plan) {
+		p.sendPack()
+		report := p.bounce()
+		p.change(p.lead, func(seen *m.ArrivalSeen) { seen.Personal.Email = "ada.obi@example.net" })
+		p.equal(p.saveReport(report), 1)
+		p.equal(p.packIsSent(), false)
+		p.sendPack()
+		p.equal(p.saveReport(report), 0)
+	},
+	"an update has gone to her corrected address": func(p *plan) {
+		p.sendPack()
+		report := p.bounce()
+		p.change(p.lead, func(seen *m.ArrivalSeen) { seen.Personal.Email = "ada.obi@example.net" })
+		p.landsOn(1)
+		p.sendPack()
+		p.equal(p.saveReport(report), 0)
+	},
 	"2 guests have the address": func(p *plan) {
 		p.sendPack()
 		p.guest = arrival(p.t, p.lead, p.c, "RXX")
@@ -102,4 +120,17 @@ func TestAPackThatBouncedIsNotSent(t *testing.T) {
 			story(p)
 		})
 	}
+}
+
+func TestACancellationThatBouncedIsUntoldAfterTheAddressIsCorrected(t *testing.T) {
+	b := newPostbag(t, "draft")
+	b.booking = b.confirm(b.room, b.guest)
+	b.post("confirmed")
+	b.post("cancelled", m.CancelBooking{Booking: b.booking, Side: m.SideGuest})
+	report := "From: post@example.org\nDate: " + b.c.now.Format(time.RFC1123Z) + "\nX-Failed-Recipients: priya@example.org\n\n"
+	b.do(b.lead, m.SetContact{Person: b.priya, Email: new("p.nair@example.org")})
+	expect.Equal(t, b.saveReport(report), 1)
+	calls := notice.CallSheet(sure(b.lead.Notices(t.Context(), b.booking)))
+	expect.Equal(t, calls[0].State, notice.Refused)
+	expect.Equal(t, calls[0].Reach.Refused, false, "her new address has not failed")
 }

@@ -121,7 +121,8 @@ func (r *reader) leaf(e *Email, entity *message.Entity, depth int) (string, erro
 	isStatus := strings.HasSuffix(kind, "delivery-status")
 	isEmail := !e.Bounced && (kind == "message/rfc822" || savedEmail.MatchString(name))
 	if !isStatus && !isEmail && (how == "attachment" || kind != "text/plain" && kind != "text/html") {
-		e.Partial = e.Partial || !strings.HasPrefix(kind, "image/") // it may hold a condition; pictures are mostly logos
+		// It may hold a condition. Pictures are mostly logos, and Gmail also gives a reaction in the text.
+		e.Partial = e.Partial || !strings.HasPrefix(kind, "image/") && kind != "text/vnd.google.email-reaction+json"
 		r.keep(e, name, entity.Body)
 		return "", nil
 	}

@@ -19,7 +19,8 @@ var (
 	// Disclaimer is what it adds below.
 	Disclaimer = Spaced(`^[\s*]*(this message may contain confidential|(disclaimer:\s*)?this e-?mail,? (and any (attachments|files)|is confidential))`)
 	// AppFooter is what a mail program adds.
-	AppFooter = Spaced(`^\s*(sent from my \w+( \w+)?( (smart)?phone)?|(get|sent from) (outlook|mail|yahoo mail|gmail) for \w+)\.?\s*(<\S+>)?\s*$`)
+	AppFooter = Spaced(`^\s*(sent from my \w+( \w+)?( (smart)?phone)?|(get|sent from) (outlook|mail|yahoo mail|gmail) (for|on) \w+|` +
+		`yahoo mail: search, organi[sz]e, conquer)\.?\s*(<\S+>)?\s*$`)
 )
 
 const (

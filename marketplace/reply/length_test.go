@@ -1,0 +1,34 @@
+package reply_test
+
+import (
+	"runtime"
+	"strings"
+	"testing"
+
+	"settle.example/settle/internal/test/expect"
+)
+
+// The memory that reading allocates stands for its work, because it does not depend on the computer's load.
+func TestTheWorkOfReadingGrowsWithLength(t *testing.T) {
+	o := newOffice(t)
+	o.save(o.email("Accept TAG", ""))
+	for name, part := range map[string]string{
+		"one paragraph": "She came home late, made some tea, and went to bed. ",
+		"clauses":       "ok, ",
+		"short lines":   "Thanks\n",
+		"a signature":   "Staff Nurse | Ward 5\n",
+		"deep quoting":  "> > > > > > Leaves: Monday 4 January\n",
+		"headers":       "From: Bea\nSent: today\nSubject: Room\n\n",
+	} {
+		allocated := func(size int) float64 {
+			email := o.email("Re: Your booking is confirmed (REF)", "Thanks\nNora Field\n"+strings.Repeat(part, size/len(part)))
+			var before, after runtime.MemStats
+			runtime.ReadMemStats(&before)
+			o.preview(email)
+			runtime.ReadMemStats(&after)
+			return float64(after.Mallocs - before.Mallocs + (after.TotalAlloc-before.TotalAlloc)/1000)
+		}
+		short, long := allocated(4000), allocated(40_000)
+		expect.AtMost(t, long/short, 20, name, "10 times as long")
+	}
+}

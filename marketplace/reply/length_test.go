@@ -28,7 +28,8 @@ func TestTheWorkOfReadingGrowsWithLength(t *testing.T) {
 			runtime.ReadMemStats(&after)
 			return float64(after.Mallocs - before.Mallocs + (after.TotalAlloc-before.TotalAlloc)/1000)
 		}
-		short, long := allocated(4000), allocated(40_000)
-		expect.AtMost(t, long/short, 20, name, "10 times as long")
+		for _, size := range []int{1500, 15_000} { // only a short reply is checked for thanks
+			expect.AtMost(t, allocated(10*size)/allocated(size), 20, name, size)
+		}
 	}
 }

@@ -50,6 +50,16 @@ func TestAcceptingShowsTheTermsTheNoteAndWhoGetsTheAddress(t *testing.T) {
 	uitest.Wants(t, d.Dialogs[0].Content, guest, december.String(), "£96 a week", "£384", "She works nights", "will get your address")
 }
 
+func TestAcceptingOnlyPromisesInstructionsThatWereGiven(t *testing.T) {
+	for notes, want := range map[string]string{"": "your address and phone number,", "Ring twice": "and instructions for getting in"} {
+		f := requested(marketplace.SideHost)
+		f.detail.Address, f.detail.DoorNotes = "4 Invented Road", notes
+		d, _ := open(t, f)
+		uitest.Press(t, d, "Accept")
+		uitest.Wants(t, d.Dialogs[0].Content, want)
+	}
+}
+
 func TestOnlyMessagesThatHaveBeenReadAreFolded(t *testing.T) {
 	f, d := staying(marketplace.SideGuest), uitest.New(t)
 	s := booking.New(d, f, ui.ToID(ui.PageBooking, empty.Booking))

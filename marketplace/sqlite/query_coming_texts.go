@@ -240,10 +240,8 @@ func (a *asking) whoPaysBefore(ctx context.Context, booking marketplace.ID, depa
 	src.keep(err)
 	facts.ImportedNights, err = a.importedNights(ctx, facts)
 	src.keep(err)
-	if room, b := src.Booking(booking); b != nil {
+	if _, b := src.Booking(booking); b != nil {
 		d.Fold = *b
-		d.Provider, err = a.provider(ctx, room)
-		src.keep(err)
 	}
 	if d.Fold.Dues = rows[own].Dues; !d.ArrivedOn.IsZero() {
 		dues, err := a.dues(ctx, booking)
@@ -253,6 +251,10 @@ func (a *asking) whoPaysBefore(ctx context.Context, booking marketplace.ID, depa
 	d.Fold.GuestsLeft = departure.Others(d.Fold.GuestsLeft)
 	if departure.EndsStay() {
 		d.State, d.LeftOn = marketplace.StateArrived, 0
+	}
+	if room, b := src.Booking(booking); b != nil {
+		d.Provider, err = a.provider(ctx, room)
+		src.keep(err)
 	}
 	return payment.OfGuests(facts, &d, rows), src.err
 }

@@ -115,8 +115,9 @@ func (q *question) events() (all string) {
 
 // isOutdated reports whether the plans have changed since the email with this subject, whose figures are then not known.
 func (q *question) isOutdated(s subject) bool {
-	inOrder := slices.SortedStableFunc(slices.Values(q.notices), func(x, y notice.Notice) int { return cmp.Compare(x.At, y.At) })
-	for _, n := range slices.Backward(inOrder) {
+	// Of the notices that went in one email, the first gives its subject.
+	latestFirst := slices.SortedStableFunc(slices.Values(q.notices), func(x, y notice.Notice) int { return cmp.Compare(y.At, x.At) })
+	for _, n := range latestFirst {
 		if strings.HasSuffix(letters(s.text), letters(n.Event())) {
 			return false
 		} else if n.IsChange() {

@@ -52,6 +52,14 @@ func TestAFigureTypedOverAQuotationIsATask(t *testing.T) {
 	expect.Contains(t, b.emailTasks(b.lead)[0].Detail, "5 nights, 7 to 31 December")
 }
 
+func TestAFigureTypedOverTheLatestChangeIsATask(t *testing.T) {
+	b := newRentBag(t)
+	b.post("already-agreed", m.CorrectBooking{Booking: b.booking, Dates: m.Range{To: b.dates.To + 7}, Agreed: true})
+	latest := b.sent[len(b.sent)-1]
+	b.checkFigures(latest.subject, latest.text, map[string]string{"Monday 11 January": "Monday 18 January"})
+	b.checkFigures(b.sent[0].subject, b.sent[0].text, nil)
+}
+
 func TestNewsInASubjectIsATask(t *testing.T) {
 	b := newRentBag(t)
 	rent, confirmed := b.exportRent(b.dates.From)[0].Draft, b.sent[0]

@@ -117,11 +117,15 @@ func (q *question) events() (all string) {
 func (q *question) isOutdated(s subject) bool {
 	// Of the notices that went in one email, the first gives its subject.
 	latestFirst := slices.SortedStableFunc(slices.Values(q.notices), func(x, y notice.Notice) int { return cmp.Compare(y.At, x.At) })
-	for _, n := range latestFirst {
+	for i, n := range latestFirst {
 		if strings.HasSuffix(letters(s.text), letters(n.Event())) {
 			return false
 		} else if n.IsChange() {
-			return true
+			// A subject can be worded differently once it has been sent, but its day is enough if it had no other change.
+			_, day, isDated := strings.Cut(n.Event(), ", updated")
+			return !isDated || !strings.HasSuffix(letters(s.text), letters(day)) || slices.ContainsFunc(latestFirst[i:], func(other notice.Notice) bool {
+				return other.IsChange() && other.At < n.At && other.At.Date() == n.At.Date()
+			})
 		}
 	}
 	return false

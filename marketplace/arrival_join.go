@@ -126,16 +126,8 @@ func (c SamePerson) Decide(v View) ([]Draft, error) {
 	return slices.Concat(drafts, plan, payer, closed), err
 }
 
-// compareTerms names the terms and paid nights that stay behind with the other record.
+// compareTerms names the terms that stay behind with the other record.
 func (t twin) compareTerms(v View, gone twin, choices *differ.Choices) error {
-	imported, err := stayStatements(v)
-	if err != nil {
-		return err
-	}
-	isTheirs := func(s Statement) bool { return slices.Contains(s.Fact.(*StayImported).People, gone.ID) }
-	if gone.stayed || slices.ContainsFunc(ImportedStays(imported), isTheirs) {
-		choices.Drop("Nights that count towards any limit on what the trust pays", "one record’s nights", "both records’ nights")
-	}
 	if gone.bookings == nil {
 		return nil
 	}
@@ -239,7 +231,6 @@ type twin struct {
 	written    Clock // when it was last changed
 	landingSet Clock // when its landing was
 	bed        bool  // has an active booking
-	stayed     bool  // has arrived at a room
 	bookings   []ID
 	offers     []*Offer // that were asked for it
 }
@@ -298,7 +289,6 @@ func (t *twin) readEntries(v View) error {
 			for _, b := range r.Bookings {
 				if slices.Contains(b.Facts.People, t.ID) {
 					t.bookings = append(t.bookings, b.ID)
-					t.stayed = t.stayed || !b.ArrivedOn.IsZero()
 				}
 			}
 			continue

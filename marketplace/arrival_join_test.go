@@ -99,22 +99,6 @@ func TestAMergeNamesPaymentTermsThatItDrops(t *testing.T) {
 	expect.Equal(t, slices.Contains(choices.Found, want), true, choices.Found)
 }
 
-func TestAMergeSaysThatPaidNightsAreNotAddedUp(t *testing.T) {
-	w := markettest.NewWorld(t)
-	lead, nights := w.Founder, w.Stay(30, 28)
-	room, first, second := lead.Room(), lead.Arrival(), lead.Arrival()
-	finished := lead.Booked(lead, room, first, nights)
-	lead.Booked(lead, room, second, w.Stay(60, 28))
-	w.AdvanceTo(nights.To)
-	lead.Do(m.MarkArrived{Booking: finished, On: nights.From})
-	lead.Do(m.MarkLeft{Booking: finished})
-
-	var choices differ.Choices
-	lead.Do(m.SamePerson{Arrival: first, Other: second, Choices: &choices})
-	isAboutNights := func(d differ.Difference) bool { return d.Dropped == "both records’ nights" }
-	expect.Equal(t, slices.ContainsFunc(choices.Found, isAboutNights), true, choices.Found)
-}
-
 func TestANewWorkplaceReplacesTheUnrecognisedOne(t *testing.T) {
 	w := markettest.NewWorld(t)
 	id := w.Founder.Arrival(func(r *m.RecordArrival) {

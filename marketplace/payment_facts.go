@@ -16,6 +16,10 @@ type PaymentFacts struct {
 
 	ImportedNights map[ID][]Range // of each guest's finished stays from lists; must not be changed
 
+	// These are for guests whose records were merged. Entries then has the [ArrivalJoined] too.
+	MergedNights map[ID][]Range // by record: the nights on the same person's other records
+	Exported     []RentRow      // every row that the trust has been asked to pay for their bookings
+
 	orgOn func(code string, on Date) string
 }
 

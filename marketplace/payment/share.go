@@ -17,6 +17,7 @@ type sharer struct {
 
 	exception bool // a list of arrivals gave them another payer than the default's
 	carried   bool // their terms were agreed for another booking
+	isUsual   bool // nobody has agreed terms for them
 
 	// Paid nights are counted over all a person's rooms, so that moving does not start them again.
 	elsewhere []otherStay
@@ -90,6 +91,7 @@ func (s *Stay) findTerms(g *sharer) {
 	default:
 		g.terms, g.exception = s.usualTerms(g)
 	}
+	g.isUsual = agreed.Terms.Payer == marketplace.PayerUnset
 }
 
 func (s Stay) isCarried() bool {

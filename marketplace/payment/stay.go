@@ -136,8 +136,11 @@ func (s *Stay) resolve() {
 	}
 	s.guests = slices.Clone(s.guests) // copies of a Stay share them
 	for i := range s.guests {
+		s.findTerms(&s.guests[i])
+	}
+	for i := range s.guests {
 		g := &s.guests[i]
-		s.findTerms(g)
+		s.countOtherRecords(g)
 		if g.id == s.only || s.only.IsZero() && !s.Recorded() {
 			s.Terms = g.terms
 		}
@@ -188,6 +191,8 @@ func (s Stay) mayChangeWith(fact marketplace.Fact) bool {
 		return f.Booking == s.Booking
 	case *marketplace.GuestPayerSet:
 		return slices.ContainsFunc(s.guests, func(g sharer) bool { return g.id == f.Arrival })
+	case *marketplace.ArrivalJoined:
+		return slices.ContainsFunc(s.guests, func(g sharer) bool { return g.isIn(f) })
 	}
 	return false
 }

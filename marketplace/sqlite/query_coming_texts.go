@@ -238,8 +238,7 @@ func (a *asking) whoPaysBefore(ctx context.Context, booking marketplace.ID, depa
 	facts.OrgName = src.OrgName(facts.Org)
 	facts.WhenPaid, err = a.whenPaid(ctx, facts.Org)
 	src.keep(err)
-	facts.ImportedNights, err = a.importedNights(ctx, facts)
-	src.keep(err)
+	src.keep(a.addOtherNights(ctx, &facts))
 	if _, b := src.Booking(booking); b != nil {
 		d.Fold = *b
 	}

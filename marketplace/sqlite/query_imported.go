@@ -64,36 +64,6 @@ func (a *asking) onlyHostedBy(ctx context.Context, host marketplace.ID, all []ma
 	}), err
 }
 
-// keptNights saves decoding every imported stay for each booking in a list.
-type keptNights struct {
-	revision int64
-	byGuest  map[marketplace.ID][]marketplace.Range
-}
-
-// importedNights returns the nights from lists that count towards those an organisation pays for.
-func (a *asking) importedNights(ctx context.Context, f marketplace.PaymentFacts) (map[marketplace.ID][]marketplace.Range, error) {
-	if len(f.Entries) == 0 {
-		return nil, nil
-	}
-	if kept, ok := a.s.guestNights.get(f.Org); ok && a.revision != 0 && kept.revision == a.revision {
-		return kept.byGuest, nil
-	}
-	stays, err := a.importedStays(ctx, 0)
-	if err != nil {
-		return nil, err
-	}
-	orgs, byGuest := a.orgCodes(f.Org), map[marketplace.ID][]marketplace.Range{}
-	for _, s := range stays {
-		if slices.Contains(orgs, s.GuestOrg) {
-			for _, guest := range s.Persons {
-				byGuest[guest] = append(byGuest[guest], s.Slept)
-			}
-		}
-	}
-	a.s.guestNights.put(f.Org, keptNights{a.revision, byGuest})
-	return byGuest, nil
-}
-
 // describeImported is describe for a stay whose guest and room may have no record.
 func (a *asking) describeImported(ctx context.Context, s *marketplace.Stay) (err error) {
 	s.Title = "Imported stay"

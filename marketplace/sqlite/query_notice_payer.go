@@ -24,7 +24,10 @@ func (a *asking) newPayers(ctx context.Context) (map[marketplace.ID]marketplace.
 		UNION SELECT b.id, b.accepted_at
 		FROM entry e CROSS JOIN booking b WHERE e.id IN (SELECT entry FROM statement WHERE kind = ?2) AND (e.clock >> 16) / 1000 > ?3
 			AND b.state IN ({booking: completed, ended_early, moved}) AND instr(e.body, b.id) AND b.left_on > b.arrived_on
-			AND b.asked_at / 86400 < (e.clock >> 16) / 1000 / 86400`, []any{usual, own, oldest})
+			AND b.asked_at / 86400 < (e.clock >> 16) / 1000 / 86400
+		UNION SELECT b.id, b.accepted_at
+		FROM arrival v CROSS JOIN booking_person p ON p.arrival = v.joined_to CROSS JOIN booking b ON b.booking = p.booking
+		WHERE v.joined_to IS NOT NULL AND b.state IN ({booking: accepted, confirmed, arrived})`, []any{usual, own, oldest})
 	if err != nil {
 		return nil, err
 	}
@@ -110,7 +113,7 @@ func (a *asking) termsOfStays(ctx context.Context, wanted map[marketplace.ID]mar
 		facts, known := byOrg[b.GuestOrg]
 		if !known {
 			facts = marketplace.PaymentFactsOf(a.sys, a.me, entries, b.GuestOrg, a.today)
-			if facts.ImportedNights, err = a.importedNights(ctx, facts); err != nil {
+			if err = a.addOtherNights(ctx, &facts); err != nil {
 				return nil, err
 			}
 			byOrg[b.GuestOrg] = facts

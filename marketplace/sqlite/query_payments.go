@@ -39,7 +39,7 @@ func (a *asking) paymentFacts(ctx context.Context, org string) (f marketplace.Pa
 		return f, err
 	}
 	if a.seesAll(visibility.Stays) { // a host asks WhoPays
-		if f.ImportedNights, err = a.importedNights(ctx, f); err != nil {
+		if err = a.addOtherNights(ctx, &f); err != nil {
 			return f, err
 		}
 	}
@@ -129,7 +129,7 @@ func (a *asking) rentMayDifferFrom(ctx context.Context, revision int64) (bool, e
 		return true, nil
 	}
 	return one(ctx, a, `SELECT 1 FROM aggregate g INDEXED BY aggregate_revision WHERE revision > ?
-		AND (kind IN (?, ?, ?) OR EXISTS (SELECT 1 FROM main.arrival v WHERE v.arrival = g.id AND v.lands_since > 0))
+		AND (kind IN (?, ?, ?) OR EXISTS (SELECT 1 FROM main.arrival v WHERE v.arrival = g.id AND (v.lands_since > 0 OR v.joined_to IS NOT NULL)))
 		AND NOT EXISTS (SELECT 1 FROM main.statement s WHERE s.statement = g.id AND s.kind IN (?, ?)) LIMIT 1`,
 		[]any{
 			revision, marketplace.AggregateSystem, marketplace.AggregateRoom, marketplace.AggregateStatement,
@@ -183,7 +183,7 @@ func (a *asking) booksFor(ctx context.Context, org string, host marketplace.ID) 
 	if b.Facts, err = a.paymentFacts(ctx, org); err != nil {
 		return nil, err
 	}
-	if b.Facts.ImportedNights, err = a.importedNights(ctx, b.Facts); err != nil { // a host's facts have none
+	if err = a.addOtherNights(ctx, &b.Facts); err != nil { // a host's facts have none
 		return nil, err
 	}
 	if b.Exports, err = a.rentStatements(ctx, org, marketplace.RentExported{}); err != nil {

@@ -119,6 +119,14 @@ type RentExported struct {
 	Part     int       `cbor:"6,keyasint,omitzero"`  // from 0
 	Parts    int       `cbor:"7,keyasint"`
 	Rows     []RentRow `cbor:"8,keyasint,omitempty"`
+
+	AsBooked []PaidAsBooked `cbor:"9,keyasint,omitempty"` // in the first part only
+}
+
+// PaidAsBooked is a lead's decision to pay for some nights of a booking, wherever its guests were. It holds no reason.
+type PaidAsBooked struct {
+	Booking ID    `cbor:"1,keyasint"`
+	Nights  Range `cbor:"2,keyasint"`
 }
 
 // RentRow is consecutive nights of one booking, in one month and at one rent.

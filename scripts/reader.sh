@@ -140,7 +140,7 @@ close_window
 
 say 'A coordinator reads Nights'
 now=2026-12-05T15:00:00Z
-office book arrived "$booking" >/dev/null
+office book arrived "$booking" --on 2026-12-05 >/dev/null
 now=2026-12-15T09:00:00Z
 listen_to open_window
 visit Nights

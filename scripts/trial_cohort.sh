@@ -109,7 +109,8 @@ same 'a step that nobody ticked' "$(step bea "$winner" bank)" late
 some 'people without a next home' "$(on bea gaps | jq 'map(select(.missing | index("next_home"))) | length')"
 for who in bea cai; do
   for id in ${december[$who]}; do
-    act "$who" book arrived "$(on "$who" bookings --arrival "$id" --state confirmed | jq -r 'min_by(.arrive).booking')"
+    stay=$(on "$who" bookings --arrival "$id" --state confirmed | jq 'min_by(.arrive)')
+    act "$who" book arrived "$(jq -r .booking <<<"$stay")" --on "$(jq -r .arrive <<<"$stay")"
   done
   act "$who" journey 'done' "$(paste -sd, <<<"${december[$who]}")" bank
 done

@@ -362,7 +362,7 @@ func (c *bookReleaseCmd) Run(e *env) error {
 
 // nightFlag is the first night of a stay.
 type nightFlag struct {
-	On marketplace.Date `year:"nearest" placeholder:"DATE" help:"The first night the guest stayed. This can be in the past. Default: tonight (or last night, if you run the command in the early hours of the morning)."`
+	On marketplace.Date `year:"nearest" placeholder:"DATE" help:"The first night the guest stayed. This can be in the past. You need this unless the guest is expected tonight. In the early hours of the morning, that means last night."`
 }
 
 // onFlag is the day on which something happened.
@@ -385,7 +385,32 @@ func (c *bookArrivedCmd) Run(e *env) error {
 	if c.Undo {
 		return c.simply(e, func(id marketplace.ID) marketplace.Command { return marketplace.UndoArrival{Booking: id} })
 	}
-	return c.simply(e, func(id marketplace.ID) marketplace.Command { return marketplace.MarkArrived{Booking: id, On: c.On} })
+	return c.act(e, func(s *sqlite.Store, id marketplace.ID) (_ marketplace.Command, err error) {
+		if c.On.IsZero() {
+			c.On, err = e.expectedNight(s, id)
+		}
+		return marketplace.MarkArrived{Booking: id, On: c.On}, err
+	})
+}
+
+// expectedNight returns the night that rent counts from, if the guest is due tonight or the user agrees to it.
+func (e *env) expectedNight(s *sqlite.Store, id marketplace.ID) (marketplace.Date, error) {
+	b, err := s.BookingDetail(e.ctx, id)
+	if err != nil {
+		return 0, err
+	}
+	days, tonight := b.Fold.Days(), marketplace.NightOf(marketplace.InstantOf(e.time()))
+	first := days.Paid.From
+	isDue := tonight == days.MovesIn || tonight == first && tonight+1 == days.MovesIn
+	if isDue && tonight < days.Booked.To {
+		return first, nil
+	}
+	refusal := "The guest was not expected tonight, so the arrival has not been recorded. " +
+		"Add --on with their first night, such as --on " + first.String() + "."
+	if e.isAttended() && first <= tonight {
+		return first, e.confirm("Should the stay count from "+first.Long()+"?", refusal)
+	}
+	return 0, marketplace.Errorf(marketplace.Refused, "%s", refusal).On("on")
 }
 
 // bookLeftCmd records that the guest left.

@@ -122,6 +122,8 @@ func correctionLine(c marketplace.CorrectBooking) string {
 		what = "--reinstate"
 	} else if c.NotArrived {
 		what = "--not-arrived"
+	} else if c.Week == 0 {
+		what = "--arrive DATE"
 	}
 	return words("book correct", short(c.Booking), what)
 }

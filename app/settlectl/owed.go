@@ -4,14 +4,15 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"path/filepath"
 	"runtime/debug"
 	"strconv"
 	"time"
 
-	"settle.example/settle/app/internal/asplanned"
 	"settle.example/settle/app/internal/drafts"
 	"settle.example/settle/app/internal/wholefile"
 	"settle.example/settle/internal/feature/rentpaid"
+	"settle.example/settle/internal/feature/thanks"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/payment"
@@ -28,6 +29,8 @@ type owedCmd struct {
 	By    string       `enum:"host,stay" default:"host" help:"Whether to list hosts or stays in a CSV file. Other formats include both."`
 
 	AsPlanned bool `help:"With --out, include confirmed stays whose arrival nobody has recorded, and record those arrivals. A late guest counts from their landing. Any stays that are in doubt are named and left out."`
+
+	PayAsBooked bool `help:"With --out, pay for rooms that Settle knows were empty. Otherwise, nothing is exported until you have corrected those stays."`
 
 	Drafts string `placeholder:"FOLDER" type:"path" help:"With or after --out, save an email to each host in this new folder. It gives their nights and rent, and asks them to tell you if these are wrong."`
 
@@ -109,32 +112,19 @@ func (c *owedCmd) exportAndPrint(e *env, s *sqlite.Store, me marketplace.Me, m *
 			return err
 		}
 	}
-	var absent []asplanned.Absent
+	var found exportChecks
 	if c.Out != "" {
-		if absent, err = asplanned.CheckOngoing(e.ctx, s, m); err != nil {
+		if m, found, err = c.checkAndExport(e, s, me, m); err != nil {
 			return err
 		}
-	}
-	var found exportChecks
-	if c.AsPlanned {
-		m, found.Planned, err = c.exportAsPlanned(e, s, me, m)
-	} else if c.Out != "" {
-		err = c.export(e, s, me, m, m.List)
-	}
-	if err != nil {
-		return err
-	}
-	if c.Out != "" {
-		undecided, _ := asplanned.UndecidedWarning(e.ctx, s) // the list is already saved
-		e.warn(undecided)
-		found.Doubtful = warnOfAbsences(e, absent)
 	}
 	if c.Out != "" && !m.List.Before.IsZero() && m.List.New > 0 {
 		e.say("Send this file to finance, because it has new rows. Next time, add --copy if you only want a copy.")
 	}
+	var emailsErr error
 	if c.Drafts != "" {
-		if found.Emails, err = c.saveDrafts(e, s, m); err != nil {
-			return err
+		if found.Emails, emailsErr = c.saveDrafts(e, s, m); emailsErr != nil && c.Out == "" {
+			return emailsErr
 		}
 	} else if c.Out != "" && len(m.List.Rows) > 0 {
 		e.say("To ask each host to check their nights and rent, run this again with --drafts FOLDER instead of --out.")
@@ -146,7 +136,12 @@ func (c *owedCmd) exportAndPrint(e *env, s *sqlite.Store, me marketplace.Me, m *
 	if len(m.Additions) > 0 && !c.AsPlanned {
 		e.say("To include the stays that went as booked, run: %s", commandLine(rentpaid.CheckAndExport{Org: m.Org, Month: m.Days.From}))
 	}
-	return printOwed(e, m, found)
+	if err := printOwed(e, m, found); err != nil || emailsErr == nil {
+		return err
+	}
+	e.say("%s", thanks.AfterExport(emailsErr, "The list "+c.Out))
+	e.say("To save the emails, run: %s", words("owed --org", m.Org, "--month", m.Days.From.Time().Format("2006-01"), "--drafts FOLDER"))
+	return errPartial
 }
 
 func (c *owedCmd) checkFlags() error {
@@ -155,6 +150,10 @@ func (c *owedCmd) checkFlags() error {
 		return errors.New("--copy needs --out FILE")
 	case c.AsPlanned && (c.Out == "" || c.Copy):
 		return errors.New("--as-planned needs --out FILE, and cannot be used with --copy")
+	case c.PayAsBooked && (c.Out == "" || c.Copy):
+		return errors.New("--pay-as-booked needs --out FILE, and cannot be used with --copy")
+	case c.Drafts != "" && c.Out != "" && filepath.Dir(c.Out) == c.Drafts:
+		return errors.New("--drafts needs a folder of its own, so choose another folder for --out")
 	case c.Drafts != "" && (c.Copy || c.Months || c.Unpaid || c.PaidOutside || !c.Paid.IsZero()):
 		return errors.New("--drafts cannot be used with --copy, --months, --paid, --paid-outside or --unpaid")
 	case c.AndEarlier && !c.PaidOutside && c.Paid.IsZero():

@@ -2,6 +2,7 @@ package main
 
 import (
 	"settle.example/settle/app/internal/asplanned"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/sqlite"
@@ -26,6 +27,8 @@ type doubtfulRentOut struct {
 	Owed    marketplace.Pence `json:"owed_pence"`
 	Doubt   string            `json:"doubt"`
 	Ways    []wayOut          `json:"ways"`
+
+	AsBooked bool `json:"paid_as_booked,omitempty"`
 }
 
 // exportChecks is what an export found out about the month's stays.
@@ -35,24 +38,86 @@ type exportChecks struct {
 	Emails   []rentEmailOut    `json:"rent_emails,omitzero"`
 }
 
+// checkAndExport saves nothing until every empty room has an answer. It returns the month as it then is.
+func (c *owedCmd) checkAndExport(e *env, s *sqlite.Store, me marketplace.Me, m *payment.Month) (_ *payment.Month, found exportChecks, _ error) {
+	absent, err := asplanned.CheckOngoing(e.ctx, s, m)
+	if err != nil {
+		return nil, found, err
+	}
+	chosen, err := c.askAboutEmptyRooms(e, absent)
+	if err != nil {
+		return nil, found, err
+	}
+	m = m.PayingAsBooked(chosen)
+	if c.AsPlanned {
+		m, found.Planned, err = c.exportAsPlanned(e, s, me, m)
+	} else {
+		err = c.export(e, s, me, m, m.List)
+	}
+	if err != nil {
+		return nil, found, err
+	}
+	undecided, _ := asplanned.UndecidedWarning(e.ctx, s) // the list is already saved
+	e.warn(undecided)
+	found.Doubtful = warnOfAbsences(e, absent)
+	return m, found, nil
+}
+
+func (c *owedCmd) askAboutEmptyRooms(e *env, absent []asplanned.Absent) (chosen []marketplace.PaidAsBooked, _ error) {
+	for _, stay := range absent {
+		if !stay.IsEmpty() {
+			continue
+		}
+		chosen = append(chosen, stay.AsBooked())
+		if !c.PayAsBooked {
+			e.say("%s  %s (%s). Check %s. %s", short(stay.Booking), line(stay.Who()), stay.Owed, stay.EmptyNights(),
+				line(stay.Doubt+" "+stay.Caution()))
+			sayWays(e, stay)
+		}
+	}
+	if chosen == nil || c.PayAsBooked {
+		return chosen, nil
+	}
+	refusal := "Nothing has been exported, because this list pays for " + plural.Of(len(chosen), "empty room") + ". " +
+		"Record the dates that the guests stayed, or add --pay-as-booked."
+	if e.isAttended() {
+		return chosen, e.confirm("Do you want to pay as booked?", refusal)
+	}
+	return nil, marketplace.Errorf(marketplace.Refused, "%s", refusal)
+}
+
+// sayWays leaves the user to enter a leaving date, so that no line lowers the rent if it is run as given.
+func sayWays(e *env, stay asplanned.Absent) []wayOut {
+	ways := stay.Ways()
+	if left, ok := ways[0].Do.(marketplace.MarkLeft); ok {
+		ways[0].Do = marketplace.MarkLeft{Booking: left.Booking}
+	}
+	for _, way := range ways {
+		e.say("    %s: %s", way.Label, wayLine(way))
+	}
+	return waysOut(ways)
+}
+
 func warnOfAbsences(e *env, absent []asplanned.Absent) (out []doubtfulRentOut) {
 	for _, stay := range absent {
-		out = append(out, doubtfulRentOut{
-			stay.Booking.String(), stay.Guest, stay.Host, stay.Owed, stay.Doubt, waysOut(stay.Ways()),
-		})
-		if stay.Owed > 0 {
+		row := doubtfulRentOut{stay.Booking.String(), stay.Guest, stay.Host, stay.Owed, stay.Doubt, []wayOut{}, stay.IsEmpty()}
+		switch {
+		case stay.IsEmpty():
+			e.say("%s  Paid as booked: %s (%s).", short(stay.Booking), line(stay.Who()), stay.Owed)
+			out = append(out, row)
+			continue
+		case stay.Owed > 0:
 			e.warn("This list pays " + stay.Owed.String() + " for " + line(stay.Who()) + ". " + stay.Doubt +
 				" Check before you send it, and export it again if you correct the stay.")
-		} else {
+		default:
 			e.warn("Rent has already been exported for " + line(stay.Who()) + ". " + stay.Doubt +
 				" If you correct the stay, the next export will adjust it.")
 		}
-		if stay.Word != nil {
-			e.say("    %s", line(stay.Word.Excerpt()))
+		if stay.Word.Excerpt != "" {
+			e.say("    %s", line(stay.Word.Excerpt))
 		}
-		for _, way := range stay.Ways() {
-			e.say("    %s: %s", way.Label, wayLine(way))
-		}
+		row.Ways = sayWays(e, stay)
+		out = append(out, row)
 	}
 	return out
 }

@@ -86,7 +86,7 @@ func showWays(p *paper, ways []marketplace.Way) {
 func wayLine(w marketplace.Way) string {
 	left, isDeparture := w.Do.(marketplace.MarkLeft)
 	if undated, _ := (diary.Stay{Booking: left.Booking}).LeftWay(); isDeparture && w == undated {
-		return words(commandLine(left), "--on DATE")
+		return commandLine(left) + " --on DATE"
 	}
 	return commandLine(w.Do)
 }
@@ -99,6 +99,8 @@ func commandLine(c marketplace.Command) string {
 		return requestLine(c)
 	case rentpaid.CheckAndExport:
 		return words("owed --org", c.Org, "--month", c.Month.Time().Format("2006-01"), "--out FILE --as-planned")
+	case rentpaid.ViewBooking:
+		return words("booking", short(c.Booking))
 	case rentpaid.MarkNet:
 		return words("owed --org", c.Org, "--month", c.Held[0].First.Time().Format("2006-01"), "--paid DATE --net --host", c.Reference())
 	case rents.Shortfall:

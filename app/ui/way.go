@@ -138,6 +138,8 @@ func completionRoute(c marketplace.Command) (Route, bool) {
 		return ToID(PageBooking, c.Booking).Set("do", "correct"), true
 	case marketplace.MoveBooking:
 		return ToID(PageBooking, c.Booking).Set("do", "rehouse"), true
+	case rentpaid.ViewBooking:
+		return ToID(PageBooking, c.Booking), true
 	case rentpaid.CheckAndExport:
 		return To(PagePayments).Set("org", c.Org).Set("month", c.Month.Time().Format("2006-01")).Set("do", "export"), true
 	case marketplace.ChangeRoom:

@@ -15,6 +15,7 @@ import (
 
 const (
 	sayIfWrong  = "Tell us if this is wrong, or if your guest has left, did not come or is staying longer."
+	sayIfEnded  = "Tell us if this is wrong."
 	noNeedToSay = "Otherwise you do not need to reply."
 
 	mostRentWords = 80 // for one guest
@@ -32,7 +33,11 @@ func (a *Agreement) RentLetter(s rentpaid.Statement) Draft {
 			contact.add("Reference", reference(stay.Booking))
 		}
 	}
-	body = append(body, layout.Part{Terms: settledRows(s.Sums)}, layout.Part{Text: sayIfWrong + " " + noNeedToSay}, layout.Part{Contact: contact})
+	ask := sayIfEnded
+	if slices.ContainsFunc(s.Stays, func(stay rentpaid.StatedStay) bool { return !stay.HasLeft && !stay.IsPast }) {
+		ask = sayIfWrong
+	}
+	body = append(body, layout.Part{Terms: settledRows(s.Sums)}, layout.Part{Text: ask + " " + noNeedToSay}, layout.Part{Contact: contact})
 	if fits := len(strings.Fields(body.Text()+" "+next)) <= mostRentWords; fits || len(s.Stays) > 1 || s.ToRecover > 0 {
 		body = slices.Insert(body, len(body)-1, layout.Part{Text: next})
 	}
@@ -73,6 +78,9 @@ func statedRows(stay rentpaid.StatedStay, isOneOfSeveral bool) []layout.Row {
 	rows := []layout.Row{{Label: "Guest", Value: typed(stay.Guest)}}
 	if nights := stay.Nights; nights.Count > 0 {
 		row := layout.Row{Label: "For", Value: plural.Of(nights.Count, "night") + ", " + firstToLast(nights.Span)}
+		if stay.GuestPaysRest {
+			row.Label = "Trust pays for"
+		}
 		if isOneOfSeveral || len(stay.Adjustments) > 0 {
 			row.Detail = "(" + payment.Pounds(nights.Owed) + ")"
 		}
@@ -86,6 +94,8 @@ func statedRows(stay rentpaid.StatedStay, isOneOfSeveral bool) []layout.Row {
 	label, when := "Leaves", "to return when they leave"
 	if stay.HasLeft {
 		label, when = "Stay ended", "to return to your guest"
+	} else if stay.IsPast {
+		label, when = "Booked until", "to return to your guest"
 	}
 	if !stay.Leaves.IsZero() {
 		rows = append(rows, layout.Row{Label: label, Value: weekday(stay.Leaves)})

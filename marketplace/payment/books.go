@@ -40,7 +40,8 @@ type Books struct {
 	// Landings has the earliest landing of each booking whose arrival is overdue, if it may be after the first night.
 	Landings map[marketplace.ID]marketplace.Instant
 
-	overdue []overdue
+	overdue  []overdue
+	asBooked []marketplace.PaidAsBooked // that no list has recorded yet
 }
 
 // Booking is a booking's row, of which only the IDs, GuestOrg, State and dates are needed.

@@ -110,7 +110,8 @@ func arrangedBy(sys *marketplace.System, person marketplace.ID, b *marketplace.B
 }
 
 // nightsInTwoStays returns, by booking, the nights that one of its guests is also recorded as spending in another.
-func (b *Books) nightsInTwoStays() map[marketplace.ID][]marketplace.Range {
+// It leaves out those that a lead has chosen to pay as booked, because finance is never told why.
+func (b *Books) nightsInTwoStays(asBooked map[marketplace.ID][]marketplace.Range) map[marketplace.ID][]marketplace.Range {
 	type visit struct {
 		booking marketplace.ID
 		nights  marketplace.Range
@@ -131,7 +132,8 @@ func (b *Books) nightsInTwoStays() map[marketplace.ID][]marketplace.Range {
 		for _, one := range all {
 			for _, other := range all {
 				if both := one.nights.Clip(other.nights); one.booking != other.booking && both.Nights() > 0 {
-					twice[one.booking] = append(twice[one.booking], both)
+					chosen := slices.Concat(asBooked[one.booking], asBooked[other.booking])
+					twice[one.booking] = append(twice[one.booking], both.Without(chosen...)...)
 				}
 			}
 		}

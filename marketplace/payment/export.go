@@ -229,7 +229,7 @@ func (m *Month) beforePaying() (all []string) {
 	for _, c := range m.Checks() {
 		all = append(all, c.Text)
 	}
-	return append(all, m.Warnings()...)
+	return slices.Concat(all, m.asBookedNotes(m.tableRows()), m.Warnings())
 }
 
 // ForAgreement returns what an agreement says about paying.

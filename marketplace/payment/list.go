@@ -23,6 +23,8 @@ type List struct {
 	twice  []*exported              // those of them that have twins, and the twins
 	rivals []sentRow                // see addRivals
 
+	asBooked map[marketplace.ID][]marketplace.Range // see [Books.nightsAsBooked]
+
 	leftOut    marketplace.Pence // changes to its own month that wait for another list
 	incomplete bool              // it may lack the rows of a hidden booking
 }
@@ -33,7 +35,7 @@ func (b *Books) List(day marketplace.Date) List {
 	if month.From > b.Today {
 		return List{}
 	}
-	l := List{known: len(b.Exports)}
+	l := List{known: len(b.Exports), asBooked: b.nightsAsBooked(lists)}
 	record := marketplace.RentExported{Org: b.Facts.Org, Month: month.From, Through: min(b.Today, month.To), Covers: b.Orgs}
 	same := false
 	for _, old := range lists {
@@ -41,6 +43,7 @@ func (b *Books) List(day marketplace.Date) List {
 			continue
 		}
 		same = record.Replaces == nil && old.Through == record.Through && old.Org == record.Org && !old.withdrawn()
+		record.AsBooked = appendNew(record.AsBooked, old.AsBooked...)
 		if record.Replaces = append(record.Replaces, old.ref); old.counts {
 			l.Rows = append(l.Rows, old.Rows...)
 		}
@@ -68,7 +71,8 @@ func (b *Books) List(day marketplace.Date) List {
 			l.leftOut += r.Owed
 		}
 	}
-	if !same || l.New > 0 || len(b.Payees) > 0 && l.hasNewlyMissed() {
+	record.AsBooked = appendNew(record.AsBooked, b.asBooked...)
+	if !same || l.New > 0 || len(b.asBooked) > 0 || len(b.Payees) > 0 && l.hasNewlyMissed() {
 		l.record = record
 	}
 	return l
@@ -146,6 +150,9 @@ func (l List) Decide(v marketplace.View) (drafts []marketplace.Draft, _ error) {
 	for i := range parts {
 		part, rest := l.record, l.Rows[i*marketplace.MaxRentRows:]
 		part.Part, part.Parts, part.Rows = i, parts, rest[:min(len(rest), marketplace.MaxRentRows)]
+		if i > 0 {
+			part.AsBooked = nil
+		}
 		drafts = append(drafts, marketplace.Draft{Fact: &part})
 	}
 	return append(drafts, l.askAgain(v.Next(0))...), nil

@@ -175,7 +175,7 @@ func (m *Month) readList(ctx context.Context, from MonthSource, books *Books) er
 func (m *Month) compareWith(books *Books) {
 	m.books, m.List = books, books.List(m.Days.From)
 	m.Months, _, m.Estimate = books.ReviewWithEstimate()
-	m.audit.elsewhere, m.audit.recorded = books.nightsInTwoStays(), m.Progress().Balances
+	m.audit.elsewhere, m.audit.recorded = books.nightsInTwoStays(m.List.asBooked), m.Progress().Balances
 	m.audit.otherMonths = m.Months.Where(func(each rentpaid.Month) bool { return each.First != m.Days.From }).Accounts()
 }
 

@@ -240,6 +240,6 @@ func (m *Month) Copy() (*Month, error) {
 	if len(m.List.sent) == 0 {
 		return nil, marketplace.Errorf(marketplace.Refused, "%s has not been exported, so there is no list to copy. Export it first.", m.Name())
 	}
-	recorded := List{Rows: m.List.Rows[:len(m.List.Rows)-m.List.New], Before: m.List.Before, sent: m.List.sent}
+	recorded := List{Rows: m.List.Rows[:len(m.List.Rows)-m.List.New], Before: m.List.Before, sent: m.List.sent, asBooked: m.List.asBooked}
 	return &Month{Org: m.Org, Trust: m.Trust, Days: m.Days, List: recorded, names: m.names, audit: m.audit, isCopy: true}, nil
 }

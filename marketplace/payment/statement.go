@@ -1,7 +1,6 @@
 package payment
 
 import (
-	"cmp"
 	"slices"
 
 	"settle.example/settle/internal/feature/rentpaid"
@@ -31,16 +30,8 @@ func (m *Month) Listed(booking marketplace.ID) (stay rentpaid.Ongoing, isListed 
 
 // spanOf returns the first and last of the nights that some rows pay for, and do not take back.
 func spanOf(rows []marketplace.RentRow) (span marketplace.Range) {
-	times := map[marketplace.Date]int{}
-	for _, r := range rows {
-		for i := range max(r.Nights, -r.Nights) {
-			times[r.From+marketplace.Date(i)] += cmp.Compare(r.Nights, 0)
-		}
-	}
-	for night, count := range times {
-		if count > 0 {
-			span = marketplace.Range{From: min(cmp.Or(span.From, night), night), To: max(span.To, night+1)}
-		}
+	if nights := paidNights(rows); len(nights) > 0 {
+		span = marketplace.Range{From: nights[0], To: nights[len(nights)-1] + 1}
 	}
 	return span
 }
@@ -123,6 +114,10 @@ func (m *Month) statedStays(rows []tableRow) (all []rentpaid.StatedStay) {
 				stay.Adjustments = append(stay.Adjustments, part)
 			}
 		}
+		stay.GuestPaysRest = slices.ContainsFunc(m.stays, func(s monthStay) bool {
+			direct := s.terms.part(byGuest).Nights
+			return s.booking.Booking == booking && direct.Overlaps(m.Days) && direct.To > stay.Nights.Span.To
+		})
 		all = append(all, stay)
 	}
 	return all

@@ -214,6 +214,7 @@ func (m *Month) rowChecks(rows []tableRow) string {
 	if debt := sumOf(rows).ToRecover; debt > 0 {
 		checks = append(checks, recoveryNote(rows[0].host.Name, debt))
 	}
+	checks = append(checks, m.asBookedNotes(rows)...)
 	for _, r := range rows {
 		if r.booked || r.booking == nil {
 			continue

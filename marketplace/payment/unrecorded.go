@@ -116,6 +116,11 @@ func (b *Books) assuming(arrived func(booking marketplace.ID) bool) *Books {
 	return &then
 }
 
+// AsIfAllArrived returns the books as they would be if every overdue guest had arrived as booked.
+func (b *Books) AsIfAllArrived() *Books {
+	return b.assuming(func(marketplace.ID) bool { return true })
+}
+
 // readAdditions finds what each overdue stay would add to the list, including adjustments to earlier months.
 func (m *Month) readAdditions(ctx context.Context, from MonthSource) error {
 	if len(m.books.overdue) == 0 || m.List.incomplete {
@@ -130,7 +135,7 @@ func (m *Month) readAdditions(ctx context.Context, from MonthSource) error {
 			}
 		}
 	}
-	full := m.books.assuming(func(marketplace.ID) bool { return true }).List(m.Days.From)
+	full := m.books.AsIfAllArrived().List(m.Days.From)
 	count(full.Rows, 1)
 	count(m.List.Rows, -1)
 	if err := m.readNames(ctx, from, full.Rows); err != nil {
@@ -154,27 +159,37 @@ func (n names) lodging() rentpaid.Lodging {
 	return rentpaid.Lodging{Booking: n.booking.ID, Guest: n.guest, Host: n.host.Name}
 }
 
-// Ongoing returns the stays that the list pays for, and that have no departure, by guest.
+// Ongoing returns the stays that the list pays for, by guest.
 func (m *Month) Ongoing() (all []rentpaid.Ongoing) {
-	places := map[marketplace.ID]int{}
-	for _, r := range m.List.Rows {
-		who := m.names[r.Booking]
-		if who.booking == nil || !who.booking.LeftOn.IsZero() || r.Nights <= 0 {
+	rowsOf, toPay := map[marketplace.ID][]sentRow{}, map[marketplace.ID]marketplace.Pence{}
+	var bookings []marketplace.ID
+	rows, _ := m.balanced()
+	for _, r := range rows {
+		if rowsOf[r.Booking] == nil {
+			bookings = append(bookings, r.Booking)
+		}
+		rowsOf[r.Booking] = append(rowsOf[r.Booking], r)
+		toPay[r.Booking] += r.sums.ToPay
+	}
+	for _, id := range bookings {
+		who := m.names[id]
+		if who.booking == nil || toPay[id] <= 0 {
 			continue
 		}
-		if _, known := places[r.Booking]; !known {
-			places[r.Booking] = len(all)
-			all = append(all, rentpaid.Ongoing{Lodging: who.lodging(), Nights: marketplace.Range{From: r.From}})
+		stay := rentpaid.Ongoing{
+			Lodging: who.lodging(), Owed: toPay[id], ToDecide: m.toDecide(who.booking, rowsOf[id]),
+			HasLeft: !who.booking.LeftOn.IsZero(), InHome: !who.host.key.ID.IsZero(),
 		}
-		s := &all[places[r.Booking]]
-		s.Nights = marketplace.Range{From: min(s.Nights.From, r.From), To: max(s.Nights.To, r.From+marketplace.Date(r.Nights))}
-	}
-	for _, s := range m.Stays() {
-		if i, known := places[s.Booking]; known {
-			all[i].Owed += s.ToPay
+		for _, r := range rowsOf[id] {
+			if r.Nights > 0 {
+				stay.Nights.From = min(cmp.Or(stay.Nights.From, r.From), r.From)
+				stay.Nights.To = max(stay.Nights.To, r.From+marketplace.Date(r.Nights))
+			}
+		}
+		if stay.Nights.Nights() > 0 {
+			all = append(all, stay)
 		}
 	}
-	all = slices.DeleteFunc(all, func(s rentpaid.Ongoing) bool { return s.Owed <= 0 })
 	slices.SortStableFunc(all, func(x, y rentpaid.Ongoing) int { return cmp.Compare(x.Guest, y.Guest) })
 	return all
 }

@@ -1,6 +1,7 @@
 package payment_test
 
 import (
+	"slices"
 	"testing"
 
 	"settle.example/settle/internal/feature/rentpaid"
@@ -58,7 +59,7 @@ func TestExportingAsPlannedRecordsTheArrivalWithTheList(t *testing.T) {
 	x.lead.Do(record)
 	expect.Equal(t, x.Booking(id).ArrivedOn, january+24)
 	expect.Equal(t, x.month(january).Progress().Sent, 37000)
-	ongoing := x.month(january).Ongoing()
+	ongoing := slices.DeleteFunc(x.month(january).Ongoing(), func(s rentpaid.Ongoing) bool { return s.HasLeft })
 	expect.Len(t, ongoing, 1)
 	expect.Equal(t, ongoing[0].Nights, nights(january+24, 7))
 	expect.Equal(t, ongoing[0].Owed, 7000)

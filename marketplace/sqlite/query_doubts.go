@@ -48,6 +48,7 @@ func (a *asking) knownStays(ctx context.Context, bookings []marketplace.ID) (map
 			rows[i].News = news
 			stays[r.Booking] = &rows[i].Stay
 		}
+		stays[r.Booking].Guests++
 		guests, staysOf[r.guest] = append(guests, r.guest), append(staysOf[r.guest], stays[r.Booking])
 	}
 	var people where

@@ -195,3 +195,13 @@ func TestANoToALateGuestIsLeftForAPhoneCall(t *testing.T) {
 		expect.Contains(t, b.sent[len(b.sent)-1].text, "£150 deposit, please return it")
 	}
 }
+
+func TestTheLastRentEmailDoesNotAskWhetherTheGuestHasLeft(t *testing.T) {
+	b := newRentBag(t)
+	b.do(b.lead, payment.Set{Booking: b.booking, Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 26}})
+	b.checkRentEmail(b.exportRent(b.dates.From)[0].Draft, "For: 25 nights", "if your guest has left")
+	b.at(60, 9)
+	b.checkRentEmail(b.exportRent(b.dates.To)[0].Draft, "Trust pays for: 1 night", "Booked until: Monday 4 January", "Tell us if this is wrong. ")
+	b.do(b.lead, m.MarkLeft{Booking: b.booking, On: b.dates.To})
+	b.checkRentEmail(b.rentEmails(b.dates.To)[0].Draft, "Stay ended: Monday 4 January", "Tell us if this is wrong. ")
+}

@@ -53,7 +53,7 @@ var notDrawn = map[string]string{
 		reimport.Undo marketplace.TakeBack marketplace.undoDates reply.saveMessage marketplace.AcceptExpired region.moveToArea
 		listroom.addHost matching.afterMatch reply.SupportRequest waiting.Want`,
 	"it writes nothing of its own": `demo.failed marketplace.Preview intake.memberLists intake.inspection markettest.looking
-		markettest.deciding resident.RefuseExpired rentpaid.CheckAndExport`,
+		markettest.deciding resident.RefuseExpired rentpaid.CheckAndExport rentpaid.ViewBooking`,
 	"it only records that something was read":                   "accesslog.MarkRead accesslog.Export intake.laterAnswers payment.List",
 	"the simulated year runs it, because it needs whole months": "payment.markPaid payment.markPayee payment.paidOutside",
 	"TestRentClerk runs it, because it needs whole months":      "rentpaid.MarkNet",

@@ -55,7 +55,7 @@ var planPhrases = []phrase{
 const onePayer = `pays[a-z ]*: (POUNDS) for \d+ nights?(?:$|,| \()`
 
 var termPhrases = []phrase{
-	says("leaves", "", `(?:Leaves: \w+|New leaving date: \w+|(?:”,|stay is(?: now)? from) DAY to) (DAY)`),
+	says("leaves", "", `(?:(?:Leaves|Booked until): \w+|New leaving date: \w+|(?:”,|stay is(?: now)? from) DAY to) (DAY)`),
 	says("arrives", "", `(?:Arrive[sd]: \w+|New arrival date: \w+|”,|stay is(?: now)? from) (DAY)`),
 	says("total", "", onePayer),
 	says("total", "", `(?:Total:|New total:|total rent is) (POUNDS)`),

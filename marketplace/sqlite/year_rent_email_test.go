@@ -150,7 +150,7 @@ func (l *rentQuarter) answer(host *colleague, email string, month m.Range) strin
 	var news []string
 	for _, s := range where(l.all, func(s *silentStay) bool { return s.host == host }) {
 		s.known = month.To
-		found := regexp.MustCompile(`Guest: ` + s.guest + `\nFor: (\d+) night`).FindStringSubmatch(email)
+		found := regexp.MustCompile(`Guest: ` + s.guest + `\n(?:For|Trust pays for): (\d+) night`).FindStringSubmatch(email)
 		switch {
 		case found == nil || found[1] == fmt.Sprint(max(s.slept.Clip(month).Nights(), 0)):
 		case s.slept.Nights() == 0:

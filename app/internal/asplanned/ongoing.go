@@ -17,72 +17,110 @@ import (
 type Absent struct {
 	rentpaid.Ongoing
 	probable.Absence
-	Word *diary.Note // the email or reminder that raised the doubt, if one did
+	Word probable.Word // an open email or reminder about it
 }
 
-// Ways returns how to put the record right, or to end the doubt.
+// IsEmpty reports whether a lead has to record where the guests were, or pay as booked, before the list is saved.
+func (a Absent) IsEmpty() bool { return a.Empty.Nights() > 0 }
+
+// EmptyNights returns words such as "13 March to 31 March".
+func (a Absent) EmptyNights() string {
+	if a.Empty.Nights() == 1 {
+		return a.Empty.From.DayAndMonth()
+	}
+	return a.Empty.From.DayAndMonth() + " to " + (a.Empty.To - 1).DayAndMonth()
+}
+
+// AsBooked returns the choice to pay for the empty nights.
+func (a Absent) AsBooked() marketplace.PaidAsBooked {
+	return marketplace.PaidAsBooked{Booking: a.Booking, Nights: a.Empty}
+}
+
+// Caution is for an empty room whose host may not know. Nobody can record telling them before the departure is recorded.
+func (a Absent) Caution() string {
+	_, isLate := a.Way.Do.(marketplace.CorrectBooking)
+	if !a.IsEmpty() || !a.InHome || isLate {
+		return ""
+	}
+	if a.HasLeft {
+		return "If you record an earlier departure, it will show in " + a.Host + "’s rent."
+	}
+	return a.Host + " has not been told. If you record the departure, it will show in their rent."
+}
+
+// Ways returns how to put the record right, or to end the doubt. None lowers the rent until the user has given a date.
 func (a Absent) Ways() []marketplace.Way {
-	if a.Word == nil {
+	if a.Word.Doubt == "" || a.IsEmpty() {
 		return []marketplace.Way{a.Way}
 	}
-	return []marketplace.Way{a.Way, {Label: "Mark as done", Do: diary.MarkDone{Note: a.Word.ID}}}
+	return []marketplace.Way{a.Way, a.Word.Done}
 }
 
-// CheckOngoing returns the stays whose guests may not have been there. None of their rent is held back.
-func CheckOngoing(ctx context.Context, src Source, m *payment.Month) (all []Absent, _ error) {
+// CheckOngoing returns the stays whose guests may not have been there, with the empty rooms first.
+func CheckOngoing(ctx context.Context, src Source, m *payment.Month) ([]Absent, error) {
+	if err := m.List.Refusal(); err != nil {
+		return nil, err
+	}
 	news, err := src.StayNews(ctx)
 	if err != nil {
 		return nil, err
 	}
-	stays, inDoubt := m.Ongoing(), news.InDoubt()
+	stays := m.Ongoing()
 	var bookings []marketplace.ID
 	for _, s := range stays {
 		bookings = append(bookings, s.Booking)
+	}
+	for _, id := range news.InDoubt() {
+		if stay, isListed := m.Listed(id); isListed && !slices.Contains(bookings, id) {
+			stays, bookings = append(stays, stay), append(bookings, id)
+		}
 	}
 	known, err := knownStays(ctx, src, bookings)
 	if err != nil {
 		return nil, err
 	}
+	var empty, others []Absent
 	for i, s := range stays {
-		if absence := known[i].Absence(s.Nights); absence.Doubt != "" {
-			all = append(all, Absent{s, absence, news.WordAbout(s.Booking)})
-		} else if news.WordFrom(known[i].Host) != nil && !slices.Contains(inDoubt, s.Booking) {
-			inDoubt = append(inDoubt, s.Booking)
-		}
-	}
-	for _, id := range inDoubt {
-		stay, isListed := m.Listed(id)
-		if !isListed || slices.ContainsFunc(all, func(a Absent) bool { return a.Booking == id }) {
-			continue
-		}
-		if all, err = addWord(ctx, src, all, stay, news); err != nil {
+		a, err := checkStay(ctx, src, s, known[i])
+		if err != nil {
 			return nil, err
 		}
+		if a.IsEmpty() {
+			empty = append(empty, a)
+		} else if a.Doubt != "" {
+			others = append(others, a)
+		}
 	}
-	return all, nil
+	return append(empty, others...), nil
 }
 
-// addWord adds a stay that an email or reminder puts in doubt.
-func addWord(ctx context.Context, src Source, all []Absent, stay rentpaid.Ongoing, news *probable.News) ([]Absent, error) {
+// checkStay gives no doubt if there is nothing to ask or to warn of.
+func checkStay(ctx context.Context, src Source, stay rentpaid.Ongoing, known *probable.Stay) (Absent, error) {
+	a := Absent{stay, known.Empty(stay.ToDecide...), known.Word()}
+	if a.Doubt == "" && stay.Owed > 0 && !stay.HasLeft {
+		a.Absence = known.Sign(stay.Nights)
+	}
+	if a.Doubt == "" && a.Word.Doubt == "" {
+		return a, nil
+	}
 	b, err := src.BookingDetail(ctx, stay.Booking)
-	if marketplace.CodeOf(err) == marketplace.NotFound {
-		return all, nil
-	} else if err != nil {
-		return nil, err
-	}
-	known, err := knownStays(ctx, src, []marketplace.ID{stay.Booking})
 	if err != nil {
-		return nil, err
+		return a, err
 	}
-	word, today := cmp.Or(news.WordAbout(stay.Booking), news.WordFrom(known[0].Host)), news.Now.Date()
-	wasSettled := word.At < news.Upgraded && stay.Owed == 0 && cmp.Or(b.LeftOn, b.Dates.To) <= today
-	if wasSettled || known[0].Host == news.Reader {
-		return all, nil
+	a.Guest, a.Host = cmp.Or(a.Guest, plural.And(b.GuestNames()), b.Guest), cmp.Or(a.Host, b.HostName, b.RoomTitle)
+	view := marketplace.Way{Label: "View booking", Do: rentpaid.ViewBooking{Booking: stay.Booking}, Open: true}
+	if a.Doubt != "" {
+		if _, isDeparture := a.Way.Do.(marketplace.MarkLeft); isDeparture && b.Clearance.Stopped { // they must not hear too soon
+			a.Way = view
+		}
+		return a, nil
 	}
-	stay.Guest, stay.Host = cmp.Or(plural.And(b.GuestNames()), b.Guest), cmp.Or(b.HostName, b.RoomTitle)
-	way, isOffered := diary.StayOf(&b.Fold, b.Clearance).LeftWay()
-	if !isOffered {
-		way = marketplace.CorrectionWay(stay.Booking)
+	if wasSettled := a.Word.At < known.Upgraded && stay.Owed == 0 && cmp.Or(b.LeftOn, b.Dates.To) <= known.Now.Date(); wasSettled {
+		return a, nil
 	}
-	return append(all, Absent{stay, probable.Absence{Doubt: probable.DoubtOf(word), Way: way}, word}), nil
+	a.Doubt, a.Way = a.Word.Doubt, view
+	if left, isOffered := diary.StayOf(&b.Fold, b.Clearance).LeftWay(); isOffered {
+		a.Way = left
+	}
+	return a, nil
 }

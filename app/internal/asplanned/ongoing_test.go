@@ -21,10 +21,6 @@ var host = m.ID{4}
 
 func (h hosted) BookingDetail(context.Context, m.ID) (m.BookingDetail, error) { return h.booking, nil }
 
-func (h hosted) KnownStays(_ context.Context, ids []m.ID) (map[m.ID]*probable.Stay, error) {
-	return map[m.ID]*probable.Stay{ids[0]: {Host: host}}, nil
-}
-
 func TestUpgradingRevivesNoEmailAboutASettledStay(t *testing.T) {
 	today, booking := m.NewDate(2037, 5, 1), m.ID{1}
 	upgraded := m.LandingOn(today - 10)
@@ -44,8 +40,9 @@ func TestUpgradingRevivesNoEmailAboutASettledStay(t *testing.T) {
 		email := diary.Note{At: c.at, Email: diary.Email{Digest: "1", Booking: booking}}
 		news := &probable.News{Reader: c.reader, Now: m.LandingOn(today), Upgraded: upgraded, Reminders: []diary.Note{email}}
 		src := hosted{booking: m.BookingDetail{BookingRow: m.BookingRow{Dates: m.Range{From: today - 60, To: c.leaves}}}}
-		found, err := addWord(t.Context(), src, nil, rentpaid.Ongoing{Lodging: rentpaid.Lodging{Booking: booking}, Owed: c.owed}, news)
+		stay := rentpaid.Ongoing{Lodging: rentpaid.Lodging{Booking: booking}, Owed: c.owed}
+		found, err := checkStay(t.Context(), src, stay, &probable.Stay{News: news, Booking: booking, Host: host})
 		expect.NoError(t, err)
-		expect.Len(t, found, c.doubts, name)
+		expect.Equal(t, found.Doubt != "", c.doubts > 0, name)
 	}
 }

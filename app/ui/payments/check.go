@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"
@@ -48,6 +49,9 @@ type stayCheck struct {
 	chosen  map[marketplace.ID]bool // the ticks that the user has changed
 	dismiss func()
 
+	asBooked []marketplace.PaidAsBooked // the answers so far
+	problem  string                     // shown once
+
 	total, deducted, toRecover *xwidget.Text
 	deduction, recovery, list  *fyne.Container
 }
@@ -66,17 +70,41 @@ func (s *screen) askAboutStays(src asplanned.Source, q questions) {
 	c.dismiss = s.desk.Dialog("Check "+q.month.Days.From.Time().Format("January")+"’s stays", form,
 		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary},
 		ui.Verb{Text: "Export for finance", Kind: xwidget.Primary, Do: func() bool {
-			bookings, _ := c.ticked()
-			then, record := c.month.AsPlanned(bookings)
-			s.recheck = nil
-			s.save(then, record, fileName(c.month), format.Value(), false)
-			return true
+			return c.exportIfAnswered(format.Value())
 		}})
+}
+
+func (c *stayCheck) exportIfAnswered(format string) bool {
+	var chosen []marketplace.PaidAsBooked
+	for _, stay := range c.absent {
+		if c.awaitsAnswer(stay) {
+			c.problem = "Before you export, select “" + stay.Way.Label + "” or “Pay as booked” for " + stay.Guest + "."
+			c.show(c.questions)
+			return false
+		}
+		if stay.IsEmpty() {
+			chosen = append(chosen, stay.AsBooked())
+		}
+	}
+	bookings, _ := c.ticked()
+	then, record := c.month.PayingAsBooked(chosen).AsPlanned(bookings)
+	c.recheck = nil
+	c.save(then, record, fileName(c.month), format, false)
+	return true
+}
+
+// awaitsAnswer is true again if the empty nights have changed since the user answered.
+func (c *stayCheck) awaitsAnswer(stay asplanned.Absent) bool {
+	return stay.IsEmpty() && !slices.Contains(c.asBooked, stay.AsBooked())
 }
 
 // show runs again after each change, because a stay can be corrected without closing the dialog.
 func (c *stayCheck) show(q questions) {
 	c.questions, c.list.Objects = q, nil
+	if c.problem != "" {
+		c.list.Add(xwidget.Inset(0, 0, look.Space8, 0, xwidget.NewBanner(xwidget.BannerError, "", c.problem)))
+		c.problem = ""
+	}
 	others, otherStays := c.month.Balances().Total().ToPay, staysToPay(c.month)
 	for _, stay := range c.absent {
 		c.addAbsent(stay)
@@ -129,15 +157,27 @@ func (c *stayCheck) addAbsent(stay asplanned.Absent) {
 	dates := stay.Nights.From.DayAndMonth() + " to " + (stay.Nights.To - 1).DayAndMonth()
 	if stay.Owed == 0 {
 		dates += ", already exported"
+	} else if stay.IsEmpty() {
+		dates = "Check " + stay.EmptyNights()
 	}
 	nights := xwidget.NewLine(xwidget.Muted, dates)
 	words := xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Strong, stay.Who()), xwidget.Flow(look.Space8, nights, doubtTag(stay.Doubt)))
-	if stay.Word != nil {
-		words.Add(xwidget.NewText(xwidget.Muted, stay.Word.Excerpt()))
+	for _, more := range []string{stay.Word.Excerpt, stay.Caution()} {
+		if more != "" {
+			words.Add(xwidget.NewText(xwidget.Muted, more))
+		}
 	}
 	buttons := xwidget.VBox(0)
 	for _, way := range stay.Ways() {
 		buttons.Add(ui.CompactButton(xwidget.Quiet, way.Label, func() { c.follow(way) }))
+	}
+	if c.awaitsAnswer(stay) {
+		buttons.Add(ui.CompactButton(xwidget.Quiet, "Pay as booked", func() {
+			c.asBooked = append(c.asBooked, stay.AsBooked())
+			c.show(c.questions)
+		}))
+	} else if stay.IsEmpty() {
+		buttons.Add(xwidget.Flow(0, xwidget.NewTag(look.Success, "Paid as booked")))
 	}
 	c.addRow(xwidget.Row(look.Space16, xwidget.Grow(words), buttons, xwidget.NewLine(xwidget.Body, stay.Owed.String())))
 }
@@ -149,7 +189,7 @@ func (c *stayCheck) follow(way marketplace.Way) {
 			callform.Open(c.desk, src, command.Arrival, command.Step)
 		}
 		return
-	case marketplace.CorrectBooking: // its dialog is on the booking's page
+	case marketplace.CorrectBooking, rentpaid.ViewBooking: // these open the booking's page
 		c.dismiss()
 	}
 	ui.WayButton(c.desk, way).OnTapped()

@@ -140,3 +140,28 @@ func TestExportingAsksAboutARecordedStayUntilItIsCorrected(t *testing.T) {
 	expect.Len(t, uitest.All[*xwidget.Button](form), 0)
 	uitest.Wants(t, form, "1 other stay", "£342.86") // the tick is kept
 }
+
+func TestAnEmptyRoomIsOnlyExportedOnceItIsPaidAsBooked(t *testing.T) {
+	d, data := uitest.New(t), &unrecorded{nextHome: m.NextHome{State: m.HomeFound, From: nights.From + 3}}
+	page := payments.New(d, data, ui.To(ui.PagePayments).Set("month", "2026-11").Set("do", "export"))
+	d.Put(page)
+	page.(ui.Reloader).Reload(m.Change{})
+	form, export := d.Dialogs[0].Content, d.Dialogs[0].Verbs[1].Do
+	uitest.All[*xwidget.Select](form)[0].SetValue("csv")
+	d.Pick = filepath.Join(t.TempDir(), "rent.csv")
+	expect.Equal(t, export(), false)
+	uitest.Wants(t, form, "Before you export, select “They have left” or “Pay as booked”")
+	expect.Len(t, data.done, 0)
+
+	uitest.Button(form, "Pay as booked").OnTapped()
+	data.nextHome.From--
+	page.(ui.Reloader).Reload(m.Change{})
+	expect.Equal(t, export(), false, "another night is now known to be empty")
+
+	uitest.Button(form, "Pay as booked").OnTapped()
+	expect.Equal(t, export(), true)
+	file, err := os.ReadFile(d.Pick)
+	expect.NoError(t, err)
+	expect.Contains(t, string(file), "Paid as booked")
+	expect.Lacks(t, string(file), "next home")
+}

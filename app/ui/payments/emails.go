@@ -9,7 +9,6 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/internal/bookcall"
-	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/internal/drafts"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
@@ -38,7 +37,15 @@ func (s *screen) readEmails(ctx context.Context, shown *payment.Month, today mar
 func (s *screen) offerEmails(m *payment.Month, justExported bool) {
 	today := marketplace.DateOf(s.desk.Now())
 	read := func(ctx context.Context) ([]thanks.RentEmail, error) { return s.readEmails(ctx, m, today) }
-	deskwork.Load(s.desk, &s.drafting, read, func(all []thanks.RentEmail) {
+	fail := s.desk.Fail
+	if justExported {
+		fail = func(err error) { s.desk.Fail(thanks.AfterExport(err, "The list for "+m.Name())) }
+	}
+	ui.Load(s.desk.Work(), &s.drafting, read, func(all []thanks.RentEmail, err error) {
+		if err != nil {
+			fail(err)
+			return
+		}
 		if len(all) == 0 {
 			return
 		}
@@ -47,7 +54,7 @@ func (s *screen) offerEmails(m *payment.Month, justExported bool) {
 		verbs := []ui.Verb{
 			{Text: "Not now", Kind: xwidget.Secondary},
 			{Text: "Save " + plural.Of(count, "email"), Kind: xwidget.Primary, Do: func() bool {
-				s.saveEmails(read)
+				s.saveEmails(read, fail)
 				return true
 			}},
 		}
@@ -85,10 +92,10 @@ func emailRow(e *thanks.RentEmail) fyne.CanvasObject {
 }
 
 // saveEmails drafts them again, in case a stop or a departure has been shared while the dialog was open.
-func (s *screen) saveEmails(read func(context.Context) ([]thanks.RentEmail, error)) {
+func (s *screen) saveEmails(read func(context.Context) ([]thanks.RentEmail, error), fail func(error)) {
 	s.desk.Save("Save the emails in a new folder", "rent-"+bookcall.EmailFolder(s.desk.Now()), func(folder string) {
 		count := 0
-		deskwork.Long(s.desk, "Saving the emails", func(ctx context.Context, _ func(int, int)) error {
+		s.desk.Long("Saving the emails", func(ctx context.Context, _ func(int, int)) error {
 			emails, err := read(ctx)
 			if err != nil {
 				return err
@@ -99,7 +106,11 @@ func (s *screen) saveEmails(read func(context.Context) ([]thanks.RentEmail, erro
 			}
 			count = len(all)
 			return drafts.Save(ctx, folder, all)
-		}, func() {
+		}, func(err error) {
+			if err != nil {
+				fail(err)
+				return
+			}
 			saved := plural.Count(count, "email has", "emails have") + " been saved in “" + filepath.Base(folder) + "”. "
 			ui.Saved(s.desk, saved+"Open each one to send it, and then delete the folder.", folder)
 		})

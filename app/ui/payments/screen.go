@@ -181,6 +181,7 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "To pay", Body: "This is the rent for nights that guests have already stayed, less any that is marked as paid. " +
 			"It includes rent that guests pay through the trust. A stay is counted once you record that the guest has " +
 			"arrived, and exporting asks about any that are not recorded or are in doubt. " +
+			"If a room was empty, record the departure or select “Pay as booked”. " +
 			"Cancelled bookings are not counted. Select a row to open its booking."},
 		{Heading: "Paying hosts", Body: "Settle does not make payments or store bank details. Export each month for your " +
 			"finance team. When they have paid, select “Mark as paid”, so that hosts can see the date. To keep a list for your " +

@@ -38,7 +38,8 @@ func (fake) Stays(context.Context, m.NightsFilter) ([]m.Stay, error) {
 }
 
 func (fake) BookingDetail(_ context.Context, id m.ID) (m.BookingDetail, error) {
-	return m.BookingDetail{BookingRow: m.BookingRow{Booking: id, State: m.StateCompleted, Dates: nights, Week: 10000, Guest: "Anju Kurian"}}, nil
+	row := m.BookingRow{Booking: id, State: m.StateCompleted, Dates: nights, Week: 10000, Guest: "Anju Kurian"}
+	return m.BookingDetail{BookingRow: row, Fold: m.Booking{ID: id}}, nil
 }
 
 func (fake) RoomDetail(context.Context, m.ID) (m.RoomDetail, error) {

@@ -41,6 +41,7 @@ type Stay struct {
 	Org                 string // the guests'
 	Dates               marketplace.Range
 	Journeys            []*marketplace.Journey // of the guests whom the reader can see
+	Guests              int                    // including any others
 }
 
 // Lands returns the earliest landing. It is zero if the reader cannot see one.
@@ -141,24 +142,27 @@ func (s *Stay) planDoubt() string {
 		if doubt, _ := s.elsewhere(j, marketplace.Range{From: s.FirstNight(), To: s.Dates.To}); doubt != "" {
 			return doubt
 		}
+		if j.Closed {
+			return closedRecord
+		}
 	}
 	return ""
 }
 
-// elsewhere says why a guest may not need the room for some nights, and from when if that is known.
-func (s *Stay) elsewhere(j *marketplace.Journey, nights marketplace.Range) (doubt string, from marketplace.Date) {
+const closedRecord = "Their record has been closed."
+
+// elsewhere returns the last other home or bed that a guest has for any of some nights, with all its own nights.
+func (s *Stay) elsewhere(j *marketplace.Journey, nights marketplace.Range) (doubt string, there marketplace.Range) {
 	hasHome := j.Home.State == marketplace.HomeFound && !j.Home.From.IsZero()
 	switch other := j.Plan().OtherBed(s.Room, nights); {
 	case hasHome && j.Home.From < nights.To:
-		return "Their next home is from " + j.Home.From.Long() + ".", j.Home.From
+		return "Their next home is from " + j.Home.From.Long() + ".", marketplace.Range{From: j.Home.From, To: marketplace.MaxDate}
 	case other.Outside != nil:
-		return "A bed was also arranged outside Settle.", other.Nights.From
+		return "A bed was also arranged outside Settle from " + other.Nights.From.Long() + ".", other.Nights
 	case other.Bed != nil:
-		return "They have another room for some of these nights.", other.Nights.From
-	case j.Closed:
-		return "Their record has been closed.", j.Left
+		return "They have another room from " + other.Nights.From.Long() + ".", other.Nights
 	}
-	return "", 0
+	return "", there
 }
 
 func (s *Stay) silenceDoubt() string {
@@ -185,16 +189,13 @@ func silence(j *marketplace.Journey) string {
 func (s *Stay) newsDoubt() string {
 	isDue := func(n diary.Note) bool { return n.Due <= s.Now.Date() && s.isUnphoned(n.About) }
 	isForLead := func(m marketplace.UnreadMessage) bool { return m.Booking == s.Booking && m.To == marketplace.SideGuest }
-	hasWritten := func(j *marketplace.Journey) bool { return slices.ContainsFunc(j.Messages, mayChangeStay) }
-	switch {
+	switch word := s.Word(); {
 	case slices.ContainsFunc(s.Incidents, s.involvedIn):
 		return "An open incident may affect this stay."
-	case s.WordAbout(s.Booking) != nil:
-		return DoubtOf(s.WordAbout(s.Booking))
+	case word.Doubt != "":
+		return word.Doubt
 	case slices.ContainsFunc(s.Messages, isForLead):
 		return "A message about this booking has not been read."
-	case slices.ContainsFunc(s.Journeys, hasWritten):
-		return "An email from the guest needs following up."
 	case slices.ContainsFunc(s.Reminders, isDue):
 		return "A reminder about the guest is due."
 	}

@@ -228,7 +228,7 @@ func TestSignsThatARecordedGuestIsNotThere(t *testing.T) {
 		"a later room":              {otherRoom(m.StateArrived, nights.From+4, 0), "another room", leftOn(nights.From + 4)},
 		"the room that they left":   {otherRoom(m.StateArrived, nights.From-4, 0), "", nil},
 		"a closed record":           {closed, "closed", leftOn(nights.To)},
-		"a later landing":           {slips(60), "now 9 May 2037", m.CorrectionWay(booking).Do},
+		"a later landing":           {slips(60), "now 9 May 2037", m.CorrectBooking{Booking: booking}},
 		"one day later":             {slips(1), "", nil},
 		"a sharer came on time":     {all(shared, slips(60)), "", nil},
 		"unanswered calls":          {tries(3), "3 phone calls", call},

@@ -19,10 +19,10 @@ func (n *News) WordAbout(booking marketplace.ID) (word *diary.Note) {
 	return word
 }
 
-// WordFrom returns an open email from a host that has no reference, or nil. It could be about any of their stays.
-func (n *News) WordFrom(host marketplace.ID) *diary.Note {
+// WordFrom returns an open email from someone, or nil. It could be about any of their stays, whichever one it quotes.
+func (n *News) WordFrom(person marketplace.ID) *diary.Note {
 	i := slices.IndexFunc(n.Reminders, func(note diary.Note) bool {
-		return note.Email.Digest != "" && note.About == host && note.Email.Booking.IsZero() && note.Email.Pairing.IsZero()
+		return note.Email.Digest != "" && note.About == person && !person.IsZero()
 	})
 	if i < 0 {
 		return nil
@@ -42,22 +42,51 @@ func (n *News) InDoubt() (bookings []marketplace.ID) {
 	return bookings
 }
 
-// DoubtOf words the doubt that such a reminder raises.
-func DoubtOf(word *diary.Note) string {
-	switch {
-	case !word.Left.IsZero():
-		return "The guest has said that they no longer live there."
-	case word.Email.Booking.IsZero() && word.Email.Pairing.IsZero():
-		return "An email from the host needs following up."
+// Word is an open email or reminder that puts a stay in doubt.
+type Word struct {
+	Doubt   string // empty if there is none
+	Excerpt string
+	At      marketplace.Instant
+	Done    marketplace.Way // ends the doubt
+}
+
+const (
+	saidLeft  = "The guest has said that they no longer live there."
+	fromGuest = "An email from the guest needs following up."
+)
+
+// Word looks for one about the booking, then from its host, then from a guest. A host finds none about their own room.
+func (s *Stay) Word() Word {
+	switch about := s.WordAbout(s.Booking); {
+	case s.isOwn():
+		return Word{}
+	case about != nil && !about.Left.IsZero():
+		return wordOf(about, saidLeft)
+	case about != nil:
+		return wordOf(about, "An email about this booking needs following up.")
+	case s.WordFrom(s.Host) != nil:
+		return wordOf(s.WordFrom(s.Host), "An email from the host needs following up.")
 	}
-	return "An email about this booking needs following up."
+	for _, j := range s.Journeys {
+		if i := slices.IndexFunc(j.Messages, mayChangeStay); i >= 0 {
+			done := marketplace.FollowUpMessage{Arrival: j.Arrival, Key: j.Messages[i].Key}
+			return Word{Doubt: fromGuest, At: s.Now, Done: marketplace.Way{Label: "Mark as followed up", Do: done}}
+		}
+		if note := s.WordFrom(j.Arrival); note != nil {
+			return wordOf(note, fromGuest)
+		}
+	}
+	return Word{}
+}
+
+func wordOf(note *diary.Note, doubt string) Word {
+	return Word{doubt, note.Excerpt(), note.At, marketplace.Way{Label: "Mark as done", Do: diary.MarkDone{Note: note.ID}}}
 }
 
 // LeftDoubt is empty unless the guest has said that they left, and their departure is not recorded.
 func (s *Stay) LeftDoubt() string {
-	i := slices.IndexFunc(s.Reminders, func(n diary.Note) bool { return !n.Left.IsZero() && n.Left == s.Booking })
-	if i < 0 {
-		return ""
+	if slices.ContainsFunc(s.Reminders, func(n diary.Note) bool { return !n.Left.IsZero() && n.Left == s.Booking }) {
+		return saidLeft
 	}
-	return DoubtOf(&s.Reminders[i])
+	return ""
 }

@@ -20,9 +20,12 @@ type StatedStay struct {
 	Nights      StatedNights // in the list's own month
 	Adjustments []StatedNights
 
+	GuestPaysRest bool // the stay has later nights in that month, which the list does not pay for
+
 	// These are as the host last heard them. Package thanks adds them.
 	Leaves  marketplace.Date // zero if the guest never came, or stays on under another booking
 	HasLeft bool
+	IsPast  bool // the leaving date has passed, whether or not that is recorded
 	Deposit marketplace.Pence
 }
 

@@ -35,6 +35,10 @@ type Ongoing struct {
 	Lodging
 	Nights marketplace.Range // that the list pays for
 	Owed   marketplace.Pence
+
+	ToDecide []marketplace.Range // those that are not paid yet, and that no lead has chosen to pay as booked
+	HasLeft  bool
+	InHome   bool // its host is a person
 }
 
 // Added returns what some stays would add together.
@@ -54,4 +58,12 @@ type CheckAndExport struct {
 // Decide implements [marketplace.Command].
 func (CheckAndExport) Decide(marketplace.View) ([]marketplace.Draft, error) {
 	return nil, marketplace.Errorf(marketplace.Invalid, "Choose where to save the list of rent owed.")
+}
+
+// ViewBooking is a way to a booking's page. It cannot be run either.
+type ViewBooking struct{ Booking marketplace.ID }
+
+// Decide implements [marketplace.Command].
+func (ViewBooking) Decide(marketplace.View) ([]marketplace.Draft, error) {
+	return nil, marketplace.Errorf(marketplace.Invalid, "Open the booking to see what you can change.")
 }

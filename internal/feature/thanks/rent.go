@@ -51,6 +51,12 @@ func Drafts(all []RentEmail) (drafts []notice.Draft) {
 	return drafts
 }
 
+// AfterExport explains a failure to save the emails, so that nobody thinks that the list was lost too.
+func AfterExport(err error, list string) error {
+	return &marketplace.Error{Code: marketplace.CodeOf(err), Err: err, Message: "The rent emails have not been saved. " +
+		marketplace.Sentence(err) + " This only affects the emails. " + list + " has been saved and recorded, so send it to finance."}
+}
+
 // Rent drafts an email to each host on a month's exported list, so that they can say if it is wrong.
 func Rent(ctx context.Context, src RentSource, m *payment.Month) ([]RentEmail, error) {
 	statements, err := m.Statements()
@@ -137,6 +143,7 @@ func (r *rentReader) asHeard(ctx context.Context, src Source, s rentpaid.Stateme
 			if stay.HasLeft = !b.LeftOn.IsZero(); stay.HasLeft {
 				stay.Leaves = b.LeftOn
 			}
+			stay.IsPast = stay.Leaves < r.news.Now.Date()
 		}
 	}
 	return s, nil

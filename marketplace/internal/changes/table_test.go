@@ -310,7 +310,7 @@ var noRow = map[string]string{
 		marketplace.TakeBack marketplace.undoDates region.moveToArea membermerge.KeepListing match.RemoveColleague resident.Start
 		marketplace.RecordMove`,
 	"it writes nothing of its own": `demo.failed marketplace.Preview intake.memberLists intake.inspection markettest.looking
-		markettest.deciding resident.RefuseExpired rentpaid.CheckAndExport`,
+		markettest.deciding resident.RefuseExpired rentpaid.CheckAndExport rentpaid.ViewBooking`,
 	"it is about an organisation or a region": `marketplace.SetRetention marketplace.NameGuardian speakup.Details
 		marketplace.RecordOrganisation marketplace.SetWords marketplace.SetJourney marketplace.ChooseSteps
 		marketplace.SetMailDomains payment.SetDefault assess.SaveAnswers assess.SaveFigures assess.MakePledge assess.ChangePledge

@@ -1,0 +1,58 @@
+package probable
+
+import (
+	"testing"
+
+	"settle.example/settle/internal/feature/diary"
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
+)
+
+func bedOutside(from, to m.Date) m.Arrangement {
+	return m.Arrangement{Gap: m.GapBed, Days: m.Range{From: nights.From + from, To: nights.From + to}}
+}
+
+func TestTheNightsThatSettleKnowsWereEmpty(t *testing.T) {
+	hotels := func(all ...m.Arrangement) edit { return func(k *known) { k.guest.Arranged = all } }
+	sharersHotel := func(k *known) { k.sharer.Arranged = []m.Arrangement{bedOutside(12, 20)} }
+	kept := func(k *known) { k.guest.Arranged = []m.Arrangement{{Gap: m.GapAstray, Days: nights}} }
+	said := reminder(diary.Note{About: guest, Left: booking})
+	for name, c := range map[string]struct {
+		edit     edit
+		from, to m.Date // counted from the first night
+	}{
+		"as booked":                     {all(), 0, 0},
+		"a hotel":                       {hotel, 9, 28},
+		"2 hotels":                      {hotels(bedOutside(3, 5), bedOutside(10, 12)), 3, 12},
+		"a hotel before moving in":      {hotels(bedOutside(-3, 2)), 0, 0},
+		"a next home":                   {home(m.HomeFound, nights.From+20), 20, 28},
+		"a later landing":               {slips(10), 0, 10},
+		"kept dates":                    {all(slips(10), kept), 0, 0},
+		"said in a call":                {said, 0, 28},
+		"one sharer in a hotel":         {all(shared, hotel), 0, 0},
+		"one sharer said so":            {all(shared, said), 0, 0},
+		"sharers in hotels":             {all(shared, hotel, sharersHotel), 12, 20},
+		"sharers away at other times":   {all(shared, hotels(bedOutside(3, 5)), sharersHotel), 0, 0},
+		"sharers, for different causes": {all(shared, said, sharersHotel), 12, 20},
+		"an unanswered call":            {tries(3), 0, 0},
+		"a closed record":               {closed, 0, 0},
+		"an email":                      {email(m.ArrivalMessage{Words: "I have moved out"}), 0, 0},
+		"the host is reading":           {all(readByTheHost, hotel, said), 0, 0},
+	} {
+		k := asBooked()
+		k.beds[0].State, k.beds[0].ArrivedOn = m.StateArrived, nights.From
+		c.edit(k)
+		var want m.Range
+		if c.to > 0 {
+			want = m.Range{From: nights.From + c.from, To: nights.From + c.to}
+		}
+		expect.Equal(t, k.stay(t).Empty(nights).Empty, want, name)
+	}
+}
+
+func TestNoLeavingDateIsProposedBeforeTheNightsInQuestion(t *testing.T) {
+	k := asBooked()
+	hotel(k)
+	april := m.Range{From: nights.From + 22, To: nights.To}
+	expect.Equal[m.Command](t, k.stay(t).Empty(april).Way.Do, m.MarkLeft{Booking: booking})
+}

@@ -1,0 +1,25 @@
+package sqlite_test
+
+import (
+	"strings"
+	"testing"
+
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+func TestAHostWhoIsALeadIsNotShownThatTheirRoomWasPaidAsBooked(t *testing.T) {
+	b := newRentBag(t)
+	hostAndLead := invite(t, b.founder, b.c, t.TempDir(), "Hana Moss", "RA2", m.RoleLead|m.RoleHost)
+	evenAll(t, b.founder, b.lead, hostAndLead)
+	hers := b.lodgeNextTo(sure(hostAndLead.Me(t.Context())).Person)
+	chosen := []m.PaidAsBooked{{Booking: hers, Nights: b.dates}}
+	b.do(b.lead, b.month(b.lead, b.dates.From).PayingAsBooked(chosen).List)
+	evenAll(t, b.founder, b.lead, hostAndLead)
+	for reader, want := range map[*sqlite.Store]int{b.lead: 1, b.founder: 1, hostAndLead: 0} {
+		var file strings.Builder
+		expect.NoError(t, sure(b.month(reader, b.dates.From).Copy()).Writer("csv", false, "Trial", b.c.now)(&file))
+		expect.Equal(t, strings.Count(file.String(), "Paid as booked"), want)
+	}
+}

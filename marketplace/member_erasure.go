@@ -8,12 +8,14 @@ import (
 	"strings"
 
 	"settle.example/settle/marketplace/written"
+
+	"settle.example/settle/marketplace/internal/storeparts"
 )
 
 // ErasePerson erases a member's name, contact details, addresses, messages, photos and the texts of their rooms and
 // offers, with the copies in bookings and pairings. It retires the rooms, closes the offers and declines open requests.
 // Guests' details, concerns, incidents and stops stay. The person or a coordinator may do it, once no guest relies on
-// the person. What the user may not erase is left to the computers of those who may.
+// the person and finance has been sent their rent. What the user may not erase is left to the computers of those who may.
 type ErasePerson struct {
 	Person ID // zero is oneself
 }
@@ -34,6 +36,9 @@ func (c ErasePerson) Decide(v View) ([]Draft, error) {
 			"Ask one of them to do it.")
 	}
 	if err := m.refuseWhileReliedOn(InstantOf(v.Now())); err != nil {
+		return nil, err
+	}
+	if err := m.refuseWhileOwed(v); err != nil {
 		return nil, err
 	}
 	b := newBatchView(v)
@@ -78,6 +83,20 @@ func (m *MemberRecords) refuseWhileReliedOn(now Instant) error {
 		}
 	}
 	return nil
+}
+
+// refuseWhileOwed gives no amount, which could tell a host of an early departure. It lets an erasure that has begun finish.
+func (m *MemberRecords) refuseWhileOwed(v View) error {
+	index, ok := HelpIndexOf(v).(storeparts.Rent[ID, Date])
+	if !ok || m.Erased != 0 {
+		return nil
+	}
+	month, err := index.UnsentRent(m.Person.ID)
+	if err != nil || month.IsZero() {
+		return err
+	}
+	return Errorf(Refused, "You cannot erase these details yet, because finance needs them to pay the rent for %s. "+
+		"The guest’s lead must export that month, or record that it was paid outside Settle. Then try again.", month.Time().Format("January 2006"))
 }
 
 // ErasuresDue returns what the actor may still do to erase the member. A booking that was accepted on a computer that

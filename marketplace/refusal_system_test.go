@@ -29,6 +29,9 @@ var systemRefusals = refusals{
 	"needs the address": func(s *refusal) {
 		s.no(s.host, m.ErasePerson{}).do(s.host, m.CancelBooking{Booking: s.booking}).again()
 	},
+	"finance needs them": func(s *refusal) {
+		s.do(s.host, m.CancelBooking{Booking: s.booking}).no(s.host, eraseWhileOwed{m.NewDate(2037, 3, 1)}).may(s.host, eraseWhileOwed{})
+	},
 	"is expecting help": func(s *refusal) {
 		s.no(s.driver, m.ErasePerson{}).do(s.driver, m.TakeBackPairing{Pairing: s.pairing}).again()
 	},
@@ -83,3 +86,28 @@ var systemRefusals = refusals{
 		s.no(s.Founder, m.WithdrawInvitation{Invitation: i}).may(s.Founder, m.RevokeDevice{Device: device})
 	},
 }
+
+// eraseWhileOwed stands in for the store's books, which markettest lacks. unsent is zero once every month is exported.
+type eraseWhileOwed struct{ unsent m.Date }
+
+func (c eraseWhileOwed) Decide(v m.View) ([]m.Draft, error) {
+	return m.ErasePerson{}.Decide(owingView{v, c.unsent})
+}
+
+type owingView struct {
+	m.View
+	unsent m.Date
+}
+
+func (v owingView) Unwrap() m.View { return v.View }
+
+func (v owingView) HelpIndex() m.HelpIndex {
+	return owingIndex{m.HelpIndexOf(v.View), v.unsent}
+}
+
+type owingIndex struct {
+	m.HelpIndex
+	unsent m.Date
+}
+
+func (x owingIndex) UnsentRent(m.ID) (m.Date, error) { return x.unsent, nil }

@@ -94,6 +94,7 @@ type wholeIndex interface {
 	storeparts.Links[marketplace.ID, marketplace.Entry]
 	storeparts.Names[marketplace.Booking]
 	storeparts.Erasures[marketplace.Ref]
+	storeparts.Rent[marketplace.ID, marketplace.Date]
 	storeparts.Rooms[marketplace.ID]
 	storeparts.Homes[marketplace.ID]
 	unreadable.Index

@@ -82,7 +82,17 @@ func (a *asking) ownEarnings(ctx context.Context) (map[marketplace.ID]rentpaid.E
 }
 
 // HostRent is [Store.HostRent] for a caution.
-func (v trialView) HostRent(host marketplace.ID) (all rentpaid.Amounts, _ error) {
+func (v trialView) HostRent(host marketplace.ID) (rentpaid.Amounts, error) {
+	return v.hostRent(host, false)
+}
+
+// UnsentRent implements [storeparts.Rent]. It includes the stays whose arrival nobody has recorded yet.
+func (x helpIndex) UnsentRent(host marketplace.ID) (marketplace.Date, error) {
+	rent, err := trialView{x.ctx, x.a}.hostRent(host, true)
+	return rent.FirstUnsent(), err
+}
+
+func (v trialView) hostRent(host marketplace.ID, withOverdue bool) (all rentpaid.Amounts, _ error) {
 	merges, err := marketplace.MergesOf(v)
 	if err != nil {
 		return nil, err
@@ -109,6 +119,9 @@ func (v trialView) HostRent(host marketplace.ID) (all rentpaid.Amounts, _ error)
 		books, err := v.a.booksFor(v.ctx, org, host)
 		if err != nil {
 			return nil, err
+		}
+		if withOverdue {
+			books = books.AsIfAllArrived()
 		}
 		all = append(all, books.HostRent(host, rooms, merges)...)
 	}

@@ -72,10 +72,6 @@ func ruleFor(command marketplace.Command) rule {
 		}
 	case marketplace.CorrectBooking:
 		return func(c *checker, drafts []marketplace.Draft) error { return c.correcting(command, drafts) }
-	case marketplace.MarkArrived:
-		if command.On.IsZero() { // a date that someone has chosen needs no warning
-			return (*checker).arrivingTonight
-		}
 	case marketplace.ChangeArrival, marketplace.EditPersonal:
 		return (*checker).editingGuest
 	case marketplace.AnswerChange:
@@ -99,7 +95,7 @@ func ruleFor(command marketplace.Command) rule {
 			return func(c *checker, _ []marketplace.Draft) error { return c.admitting(command.People) }
 		}
 	case marketplace.ErasePerson:
-		return func(c *checker, _ []marketplace.Draft) error { return c.erasing(command) }
+		return func(c *checker, drafts []marketplace.Draft) error { return c.erasing(command, drafts) }
 	case membermerge.Merge:
 		return func(c *checker, _ []marketplace.Draft) error { return c.mergingHosts(command) }
 	case rentpaid.Marking:

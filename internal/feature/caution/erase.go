@@ -15,11 +15,10 @@ type RentView interface {
 	PaymentBooks(org string) (*payment.Books, error)
 }
 
-// erasing warns that finance would be left with rent to pay, and no name. settlectl erases without asking, so the warning
-// may be the last place that links the name to the reference.
-func (c *checker) erasing(command marketplace.ErasePerson) error {
+// erasing gives the reference for rent that finance has been sent, because later copies of the list will have no name.
+func (c *checker) erasing(command marketplace.ErasePerson, drafts []marketplace.Draft) error {
 	view, ok := marketplace.ViewAs[RentView](c)
-	if !ok {
+	if !ok || drafts == nil {
 		return nil
 	}
 	merges, err := marketplace.MergesOf(view)
@@ -28,7 +27,7 @@ func (c *checker) erasing(command marketplace.ErasePerson) error {
 	}
 	host := merges.Kept(cmp.Or(command.Person, c.Actor().Person))
 	rent, err := view.HostRent(host)
-	unpaid := rent.Total(rentpaid.NotSent) + rent.Total(rentpaid.Sent) + rent.ToRecover()
+	unpaid := rent.Total(rentpaid.Sent) + rent.ToRecover()
 	person := c.System().Persons[host]
 	if err != nil || unpaid <= 0 || person == nil {
 		return err

@@ -175,3 +175,14 @@ type Check struct {
 	Booking     marketplace.ID
 	Label, Text string
 }
+
+// FirstUnsent returns the first month in which a stay has rent that no list has had, or zero. The amounts are in date order.
+func (all Amounts) FirstUnsent() marketplace.Date {
+	for _, a := range all {
+		ofMonth := slices.DeleteFunc(all.Of(a.Booking), func(other Amount) bool { return other.Month != a.Month })
+		if ofMonth.Total(NotSent) > 0 {
+			return a.Month
+		}
+	}
+	return 0
+}

@@ -43,6 +43,8 @@ type (
 	Doubts[ID, Range any] interface {
 		MaybeTaken(room, host ID) ([]Range, error)
 	}
+	// Rent finds the first month for which finance has not been sent all of a host's rent. It is zero if there is none.
+	Rent[ID, Date any] interface{ UnsentRent(host ID) (Date, error) }
 	// Links finds the statements that join a record to others.
 	Links[ID, Entry any] interface {
 		Links(kind string, record ID) ([]*Entry, error)

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"io"
 
+	"settle.example/settle/internal/feature/news"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/payment"
@@ -154,6 +155,13 @@ func (c *bookAgreementCmd) Run(e *env) error {
 		agreement := report.AgreementWith(d, r, pay.ForAgreement(), me.System, e.time()).MadeBy(me)
 		if warning := report.PDFWarning(agreement); warning != "" && report.FormatOf(c.Out) == "pdf" {
 			e.say("%s", line(warning))
+		}
+		notices, err := s.Notices(e.ctx, id)
+		if err != nil {
+			return err
+		}
+		if len(notices) > 0 && notices[0].LeftEarly {
+			e.say("%s", news.CheckSafe)
 		}
 		export := accesslog.OfAgreement(&d.Fold.Facts)
 		if err := e.exportFile(export, c.Out, func(w io.Writer) error { return write(w, agreement) }); err != nil {

@@ -11,6 +11,8 @@ const kindLeft = "left_early"
 
 const mayRepay = "If you have already been paid more than this, you may need to repay the difference, or it may be deducted from later rent."
 
+const tellGuestToo = "Tell the guest too, because they may have paid too much in advance."
+
 // departure returns the notice of an early departure, with the state that the log gives it.
 func (a *Agreement) departure() Notice {
 	cause := fingerprint(int64(a.Departure.At), int64(a.Departure.On))

@@ -179,6 +179,9 @@ func (n *Notice) Explanation(now marketplace.Instant) string {
 		return "They need to know that this has ended. " + marketplace.AskBeforeContact
 	}
 	progress := strings.TrimSpace(n.progress(now) + " " + n.Tries.Words(now.Date()))
+	if n.Call != "" && n.LeftEarly && n.stay().MayRefund(n.Departure.On) {
+		progress += " " + tellGuestToo
+	}
 	if n.Call != "" && n.HasLeft {
 		return "They have left the scheme, so check why before you contact them. " + progress
 	}

@@ -74,8 +74,16 @@ func (d *document) rent(s *stay) {
 		total += " Your part may go up if another guest leaves."
 	}
 	d.say(join(" ", "The rent is "+join(", ", rows.Rent.Value, rows.Rent.Detail)+".", s.included(), total))
+	notes := d.payers(rows)
+	if s.pay.Recorded() && !mayPayRent(*s) {
+		d.stress("You do not pay any rent for this room.")
+	}
+	d.say(join(" ", append(notes, s.openPayment())...), s.tenantMayOweMore(d.Journey.Today))
+}
+
+// payers adds the table of who pays what, and returns its notes.
+func (d *document) payers(rows payment.Rows) (notes []string) {
 	var table report.Section
-	var notes []string
 	for _, row := range rows.Payers() {
 		if row != rows.NoPayer {
 			table.Rows = append(table.Rows, report.Row{Label: row.Label, Detail: row.Detail, Value: row.Value})
@@ -83,10 +91,7 @@ func (d *document) rent(s *stay) {
 		}
 	}
 	d.add(table)
-	if s.pay.Recorded() && !mayPayRent(*s) {
-		d.stress("You do not pay any rent for this room.")
-	}
-	d.say(join(" ", append(notes, s.openPayment())...), s.tenantMayOweMore(d.Journey.Today))
+	return notes
 }
 
 // tenantMayOweMore qualifies the dates and the total, which do not bind an assured tenancy.

@@ -37,10 +37,12 @@ func (p *Pack) compose(onScreen bool) report.Report {
 		d.card("These plans no longer apply", report.Amber)
 		d.say("Do not use any pack that we sent you before. If you have any questions, ask your recruitment lead.")
 		d.ifUnsafe()
+		d.endedStays()
 	} else {
 		beds, current := p.beds()
 		d.openParts(beds, current)
 		d.otherBeds(beds, current)
+		d.endedStays()
 		d.foldedParts()
 	}
 	r := d.handout(greeting, p.opening())

@@ -55,6 +55,7 @@ type Pack struct {
 	stopped      []marketplace.ID // people
 	avoided      []marketplace.ID // see [safety.AvoidedMembers]
 	stoppedStays []stay           // left out of stays
+	ended        []payment.Rows   // of stays that she left early
 
 	leadPhone      string // from the contact details of the responsible lead
 	leadPhoneSince marketplace.Clock
@@ -93,7 +94,7 @@ func readWithoutPhotos(ctx context.Context, from Source, arrival marketplace.ID,
 	if err != nil {
 		return nil, err
 	}
-	if err = p.readContacts(ctx, from); err != nil {
+	if err = cmp.Or(p.readContacts(ctx, from), p.readEnded(ctx, from)); err != nil {
 		return nil, err
 	}
 	near := marketplace.OfferFilter{Kind: new(marketplace.OfferWorship), OpenOnly: true, Limit: maxWorship}

@@ -13,10 +13,15 @@ import (
 func (s Stay) advanceNote(stayed Part) string {
 	when, booked := s.Terms.When, marketplace.Range{From: stayed.Nights.From, To: s.bookedTo}
 	inAdvance := when == marketplace.WeeklyInAdvance || when == marketplace.MonthlyInAdvance
-	if !s.left || !inAdvance || stayed.Nights.To >= booked.To {
+	hasLeft := s.left || s.ownNights() != s.nights
+	if !hasLeft || !inAdvance || stayed.Nights.To >= booked.To {
 		return ""
 	}
 	s.nights.To = min(nextPayment(when, stayed.Nights), booked.To)
+	s.guests = slices.Clone(s.guests)
+	if i := slices.IndexFunc(s.guests, func(g sharer) bool { return g.id == s.only }); i >= 0 {
+		s.guests[i].leaves = marketplace.MaxDate // she paid as if she would stay
+	}
 	due := s.part(viaTrust | byGuest).Rent
 	if due <= stayed.Rent {
 		return ""
@@ -28,6 +33,15 @@ func (s Stay) advanceNote(stayed Part) string {
 	}
 	return fmt.Sprintf("%s was due in advance, which is %s more. If it was paid, the recruitment lead can help with the difference.",
 		amount, Pounds(due-stayed.Rent))
+}
+
+// MayRefund reports whether a guest who left on a day had been due to pay for later nights in advance.
+func (s Stay) MayRefund(leftOn marketplace.Date) bool {
+	return slices.ContainsFunc(s.guests, func(g sharer) bool {
+		own := s.For(g.id)
+		_, stayed := own.Parts()
+		return own.ownNights().To == leftOn && stayed != Part{} && own.advanceNote(stayed) != ""
+	})
 }
 
 // nextPayment returns the first day after some nights on which rent in advance falls due.

@@ -60,8 +60,7 @@ func AgreementWith(b *marketplace.BookingDetail, r *marketplace.RoomDetail, pay 
 			section("The stay", append(ifTenant,
 				fmt.Sprintf("%s (the host) agrees that %s (the guest) can live in a furnished room at %s.",
 					cmp.Or(b.HostName, longBlank), cmp.Or(strings.Join(b.GuestNames(), ", "), longBlank), cmp.Or(b.Address, longBlank)),
-				fmt.Sprintf("The stay starts on %s and ends on %s. It can only start after the host has checked each adult’s right to rent.",
-					b.Fold.Days().Paid.From.Long(), b.Dates.To.Long()))...),
+				datesClause(b))...),
 			section("Rent", rentClauses(b, pay)...),
 			section("Deposit", deposit+" The host will pay it back when the stay ends, minus any unpaid rent and the cost of any damage.",
 				r.MoneyNote(b.Week, today).Text),
@@ -71,6 +70,15 @@ func AgreementWith(b *marketplace.BookingDetail, r *marketplace.RoomDetail, pay 
 			section("Signatures", signatures...),
 		},
 	}
+}
+
+func datesClause(b *marketplace.BookingDetail) string {
+	paid := b.Fold.Days().Paid
+	if !b.Fold.LeftOn.IsZero() {
+		return fmt.Sprintf("The stay started on %s and ended on %s.", paid.From.Long(), paid.To.Long())
+	}
+	return fmt.Sprintf("The stay starts on %s and ends on %s. It can only start after the host has checked each adult’s right to rent.",
+		paid.From.Long(), paid.To.Long())
 }
 
 func rentClauses(b *marketplace.BookingDetail, pay Payment) []string {

@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/news"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/report"
@@ -25,6 +26,9 @@ func (s *screen) agreement() {
 	page := report.AgreementWith(&s.b.BookingDetail, &s.b.room, s.b.pay.ForAgreement(), s.desk.Me().System, s.desk.Now()).MadeBy(s.desk.Me())
 	if warning := report.PDFWarning(page); warning != "" {
 		content.Add(xwidget.NewBanner(xwidget.BannerWarning, "", warning))
+	}
+	if len(s.b.notices) > 0 && s.b.notices[0].LeftEarly {
+		content.Add(xwidget.NewBanner(xwidget.BannerWarning, "Before you share it with the host", news.CheckSafe))
 	}
 	if report.Unprintable(page) != "" {
 		choose.SetValue("html")

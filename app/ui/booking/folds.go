@@ -36,9 +36,9 @@ func (s *screen) priceFacts() (facts []parts.Fact) {
 	add := func(label, value string) { facts = append(facts, parts.Fact{Label: label, Value: value}) }
 	if s.b.Agreed() && s.goesAhead() {
 		nights, total := s.b.Fold.Expected()
-		add("Total booked", total.String()+" for "+plural.Of(nights.Nights(), "night"))
+		add("Total rent", total.String()+" for "+plural.Of(nights.Nights(), "night"))
 	}
-	if nights, rent := s.b.Fold.SleptBy(s.today()); nights > 0 {
+	if nights, rent := s.b.Fold.SleptBy(s.today()); rent > 0 {
 		add("Nights counted", plural.Of(nights, "night")+" ("+rent.String()+" in rent)")
 	}
 	if pay := s.b.pay; pay.Recorded() && s.goesAhead() {

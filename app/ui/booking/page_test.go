@@ -93,7 +93,7 @@ func TestABookingThatFellThroughPromisesNothing(t *testing.T) {
 		f.actions()
 		_, page := open(t, f)
 		uitest.Wants(t, uitest.Unfold(page), "14 Elm Road", "Requested by")
-		uitest.Lacks(t, page, "Accepting shares", "Total booked", "Save agreement", "available again")
+		uitest.Lacks(t, page, "Accepting shares", "Total rent", "Save agreement", "available again")
 	}
 }
 

@@ -1,0 +1,43 @@
+package pack
+
+import (
+	"context"
+
+	"settle.example/settle/internal/feature/news"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
+)
+
+// readEnded finds the stays that the guest left early, for as long as their rent may still be unsettled.
+func (p *Pack) readEnded(ctx context.Context, from Source) error {
+	guest := p.Arrival.Arrival
+	for _, b := range p.Arrival.Bookings {
+		isCurrent := b.LeftOn.IsZero() && p.Journey.CountsOn(b.Booking)
+		if b.ArrivedOn.IsZero() || isCurrent || b.Dates.To+news.DepartureDays < p.Journey.Today {
+			continue
+		}
+		s, err := readStay(ctx, from, b, guest, 0)
+		if err != nil {
+			return err
+		}
+		own := marketplace.OwnNights(s.Fold.Days().Paid, guest, s.Fold.GuestsLeft)
+		if own.Nights() > 0 && own.To < b.Dates.To {
+			p.ended = append(p.ended, s.pay.Rows(payment.ToGuest))
+		}
+	}
+	return nil
+}
+
+// endedStays names no host, place or reason, because someone else may see the guide.
+func (d *document) endedStays() {
+	for _, rows := range d.ended {
+		d.fold("Your stay that ended on "+rows.Nights.To.DayAndMonth(), "Who pays for it")
+		d.say(rows.Total.String() + ".")
+		d.say(join(" ", d.payers(rows)...))
+		if rows.Guest == (payment.Row{}) && rows.NoPayer == (payment.Row{}) {
+			d.stress("You do not pay any rent for that stay.")
+		} else {
+			d.say("Speak to your recruitment lead before you pay anything more.")
+		}
+	}
+}

@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"errors"
+	"maps"
 	"slices"
 
 	"settle.example/settle/marketplace"
@@ -13,7 +14,7 @@ import (
 
 type figuresCmd struct {
 	Show     figuresShowCmd     `cmd:"" default:"withargs" help:"Show the figures for every year."`
-	Set      figuresSetCmd      `cmd:"" help:"Enter the figures for one group, or the staff survey results."`
+	Set      figuresSetCmd      `cmd:"" help:"Enter the figures or staff survey results for one group."`
 	Import   figuresImportCmd   `cmd:"" help:"Import figures from a CSV or XLSX file."`
 	Template figuresTemplateCmd `cmd:"" help:"Create an empty spreadsheet to fill in and import."`
 	Remove   figuresRemoveCmd   `cmd:"" help:"Remove the figures for one year."`
@@ -34,12 +35,14 @@ type workforceOut struct {
 	Org    string                    `json:"org"`
 	Year   int                       `json:"year"`
 	Groups map[string]map[string]any `json:"groups"`
-	Survey map[string]float64        `json:"survey_percent"`
+	Survey map[string]float64        `json:"survey_percent"` // for all staff, or else with no recorded group
 	Source string                    `json:"survey_source,omitempty"`
+
+	ByGroup map[string]map[string]float64 `json:"survey_percent_by_group"`
 }
 
 func workforceOutOf(y assess.Year) workforceOut {
-	out := workforceOut{y.Org, y.Year, map[string]map[string]any{}, map[string]float64{}, y.Source}
+	out := workforceOut{y.Org, y.Year, map[string]map[string]any{}, map[string]float64{}, y.Source, map[string]map[string]float64{}}
 	for group, figures := range y.Groups {
 		values := map[string]any{}
 		for measure := range figures.Counts {
@@ -55,9 +58,17 @@ func workforceOutOf(y assess.Year) workforceOut {
 		}
 		out.Groups[group] = values
 	}
-	for question, tenths := range y.Survey {
-		out.Survey[question] = float64(tenths) / 10
+	for _, g := range assess.SurveyGroups {
+		results := map[string]float64{}
+		for _, q := range assess.SurveyQuestions {
+			if tenths, given := y.Result(g.Key, q.Key); given {
+				results[q.Key] = float64(tenths) / 10
+				out.ByGroup[cmp.Or(g.Key, "not_recorded")] = results
+			}
+		}
 	}
+	maps.Copy(out.Survey, out.ByGroup["not_recorded"])
+	maps.Copy(out.Survey, out.ByGroup[assess.AllStaff])
 	return out
 }
 
@@ -112,7 +123,7 @@ func (c *figuresShowCmd) Run(e *env) error {
 
 type figuresSetCmd struct {
 	Year           figuresYear `required:"" placeholder:"YEAR" help:"The year that the figures cover, such as 2025/26. You can also enter just the end year, such as 2026."`
-	Group          string      `default:"all" help:"The group that the figures cover. Enter all, a staff group (nursing, medical, ahp, support, other) or where people trained (uk, overseas, unknown). Survey results can only be for all or overseas."`
+	Group          string      `default:"all" help:"The group that the figures cover. Enter all, a staff group (nursing, medical, ahp, support, other) or where people trained (uk, overseas, unknown)."`
 	Headcount      string      `placeholder:"N" help:"The average number of people in post."`
 	Leavers        string      `placeholder:"N" help:"The number of people who left."`
 	Reason         string      `help:"The main reason for leaving: pay, career, relocation, balance, treatment or other."`
@@ -121,7 +132,7 @@ type figuresSetCmd struct {
 	Discrimination string      `placeholder:"PERCENT" help:"The percentage of staff surveyed who experienced discrimination."`
 	Progression    string      `placeholder:"PERCENT" help:"The percentage of staff surveyed who think career progression is fair."`
 	SpeakUp        string      `placeholder:"PERCENT" help:"The percentage of staff surveyed who feel safe to speak up."`
-	Source         string      `help:"The name of the survey, and which staff the percentages cover."`
+	Source         string      `help:"The name of the survey."`
 	ownOrgFlag
 }
 
@@ -131,20 +142,13 @@ func (c *figuresSetCmd) Run(e *env) error {
 	y.Source = c.Source
 	group, err := assess.ParseGroup(c.Group)
 	if err := cmp.Or(err, y.SetCount(group, assess.Headcount, c.Headcount), y.SetCount(group, assess.Leavers, c.Leavers),
-		y.SetCount(group, assess.Promoted, c.Promoted), y.SetReason(group, c.Reason), y.SetSurvey("harassment", c.Harassment),
-		y.SetSurvey("discrimination", c.Discrimination), y.SetSurvey("progression", c.Progression), y.SetSurvey("speak_up", c.SpeakUp)); err != nil {
+		y.SetCount(group, assess.Promoted, c.Promoted), y.SetReason(group, c.Reason), y.SetSurvey(group, "harassment", c.Harassment),
+		y.SetSurvey(group, "discrimination", c.Discrimination), y.SetSurvey(group, "progression", c.Progression),
+		y.SetSurvey(group, "speak_up", c.SpeakUp)); err != nil {
 		return usageError{err}
 	}
 	if y.Empty() && y.Source == "" {
 		return usageError{errors.New("enter at least one figure, like --headcount 420")}
-	}
-	if len(y.Survey) > 0 && group != assess.AllStaff && group != assess.TrainedOverseas {
-		e.say("The survey results have been left out, because Settle keeps one set for each year. " +
-			"Enter results for staff trained overseas (--group overseas), or for all staff.")
-		clear(y.Survey)
-		if y.Source = ""; y.Empty() {
-			return (&figuresShowCmd{c.ownOrgFlag}).Run(e)
-		}
 	}
 	return e.saveFigures(c.Org, []assess.Year{y}, false)
 }

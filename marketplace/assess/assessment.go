@@ -123,8 +123,8 @@ func (p *Progress) FiguresBeside(org string, it Item, cover *Cover) (lines []str
 		} else if share.due > 0 {
 			lines = append(lines, fmt.Sprintf("%s: %s of arrivals", stepLabel(key), share.Cell()))
 		}
-		if tenths, ok := year.Survey[key]; ok {
-			lines = append(lines, fmt.Sprintf("%s: %s (%s)", labelOf(SurveyQuestions, key), FormatPercent(tenths), year.Source))
+		if results := year.results(key); results != "" {
+			lines = append(lines, fmt.Sprintf("%s: %s, from %s", labelOf(SurveyQuestions, key), results, year.Source))
 		}
 		if overseas, ok := year.Rate(TrainedOverseas, key); ok {
 			line := fmt.Sprintf("%s in %d: %d%% of staff trained overseas", rateLabels[key], year.Year, overseas)

@@ -151,8 +151,8 @@ func (y Year) Section() report.Section {
 		}
 	}
 	for _, q := range SurveyQuestions {
-		if tenths, given := y.Survey[q.Key]; given {
-			s.Paragraphs = append(s.Paragraphs, q.Label+": "+FormatPercent(tenths))
+		if results := y.results(q.Key); results != "" {
+			s.Paragraphs = append(s.Paragraphs, q.Label+": "+results)
 		}
 	}
 	if y.Source != "" {

@@ -103,21 +103,21 @@ func (y Year) SetReason(group, text string) (err error) {
 	return err
 }
 
-// SetSurvey reads a percentage.
-func (y Year) SetSurvey(question, text string) error {
+// SetSurvey reads a group's percentage.
+func (y Year) SetSurvey(group, question, text string) error {
 	if text = strings.TrimSpace(text); text == "" {
 		return nil
 	}
-	label := cmp.Or(labelOf(SurveyQuestions, question), question)
+	key, label := SurveyKey(group, question), cmp.Or(labelOf(SurveyQuestions, question), question)
 	if m := percentPattern.FindStringSubmatch(text); m != nil {
 		percent, _ := strconv.ParseFloat(strings.Replace(m[1], ",", ".", 1), 64) // checked by the pattern
 		if percent > 0 && percent <= 1 && m[2] == "" {
-			return invalid(question, "For “%s”, %s could mean %.3g%% or %.3g%%. Enter the figure with a %% sign.", label, text, percent, 100*percent)
+			return invalid(key, "For “%s”, %s could mean %.3g%% or %.3g%%. Enter the figure with a %% sign.", label, text, percent, 100*percent)
 		}
 		if percent <= 100 {
-			y.Survey[question] = int(math.Round(percent * 10))
+			y.Survey[key] = int(math.Round(percent * 10))
 			return nil
 		}
 	}
-	return invalid(question, "The figure for “%s” must be a percentage from 0 to 100, like 23.5%%.", label)
+	return invalid(key, "The figure for “%s” must be a percentage from 0 to 100, like 23.5%%.", label)
 }

@@ -2,7 +2,6 @@ package assess
 
 import (
 	"cmp"
-	"maps"
 	"reflect"
 
 	"settle.example/settle/marketplace"
@@ -62,8 +61,7 @@ func (c SaveFigures) merged(year int, layers ...Year) Year {
 	y := NewYear(year)
 	y.Org = c.Org
 	for _, layer := range layers {
-		maps.Copy(y.Survey, layer.Survey)
-		y.Source = cmp.Or(layer.Source, y.Source)
+		y.AddSurvey(layer)
 		for group, figures := range layer.Groups {
 			for measure, n := range figures.Counts {
 				y.putCount(group, measure, publishCount(n))
@@ -85,6 +83,9 @@ func (y Year) checkPlausible(today marketplace.Date) error {
 	}
 	if len(y.Survey) > 0 && y.Source == "" {
 		return invalid("source", "Enter the source of the survey figures for %d, like “NHS Staff Survey %d”.", y.Year, y.Year-1)
+	}
+	if len(y.Survey) > maxSurveyResults {
+		return invalid("source", "Settle can keep %d survey results for %d. Leave out the results for one group.", maxSurveyResults, y.Year)
 	}
 	for _, g := range Groups {
 		figures := y.Groups[g.Key]

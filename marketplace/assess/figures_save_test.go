@@ -24,7 +24,7 @@ func figures(t *testing.T, year int, counts ...string) assess.SaveFigures {
 func TestFiguresThatAreRefused(t *testing.T) {
 	w := newTrusts(t)
 	survey, reason := figures(t, 2025), figures(t, 2025, "all.headcount=100")
-	expect.NoError(t, survey.Years[0].SetSurvey("harassment", "20"))
+	expect.NoError(t, survey.Years[0].SetSurvey("all", "harassment", "20"))
 	expect.NoError(t, reason.Years[0].SetReason("all", "pay"))
 	for words, c := range map[string]assess.SaveFigures{
 		"period that has ended":       figures(t, w.Now().Year()+1, "all.headcount=100"),
@@ -44,7 +44,7 @@ func TestTypedFiguresThatAreRefused(t *testing.T) {
 		expect.Equal(t, marketplace.CodeOf(y.SetCount("all", assess.Leavers, text)), marketplace.Invalid, text)
 	}
 	for text, want := range map[string]string{"0.25": "could mean 0.25% or 25%", "101": "from 0 to 100", "most": "from 0 to 100"} {
-		expect.Contains(t, marketplace.Sentence(y.SetSurvey("harassment", text)), want)
+		expect.Contains(t, marketplace.Sentence(y.SetSurvey("all", "harassment", text)), want)
 	}
 	expect.Equal(t, y.Empty(), true)
 	expect.Contains(t, marketplace.Sentence(y.SetReason("all", "parking")), "does not recognise the reason")

@@ -321,12 +321,14 @@ func (b *paper) workforceTopic() topic {
 	add("Progression (staff trained overseas)", func(y Year) report.Cell { return y.rateCell(TrainedOverseas, Promoted) })
 	add("Progression (staff trained in the UK)", func(y Year) report.Cell { return y.rateCell(TrainedUK, Promoted) })
 	for _, q := range SurveyQuestions {
-		add(q.Label, func(y Year) report.Cell {
-			if tenths, given := y.Survey[q.Key]; given {
-				return report.Tenths(tenths)
-			}
-			return report.Cell{}
-		})
+		for _, g := range SurveyGroups {
+			add(ForGroup(q.Label, g), func(y Year) report.Cell {
+				if tenths, given := y.Result(g.Key, q.Key); given {
+					return report.Tenths(tenths)
+				}
+				return report.Cell{}
+			})
+		}
 	}
 	add("Survey source", func(y Year) report.Cell { return report.Text(y.Source) })
 	intro := report.Section{Heading: "Workforce", Paragraphs: b.turnoverSummary()}

@@ -85,8 +85,6 @@ type figureReader struct {
 	years   map[int]*assess.Year
 	lines   map[figureRowKey]int
 	notes   []string
-
-	surveyed map[surveyKey]string // the group that each result is about
 }
 
 type figureRowKey struct {
@@ -105,7 +103,6 @@ func ReadFigures(path, sheet string, year int) (years []assess.Year, notes []str
 		return nil, nil, invalid("%s has more than %d rows. Use totals for each group, not a list of people.", t.Name, maxFigureRows)
 	}
 	r := figureReader{columns: map[string]int{}, year: year, years: map[int]*assess.Year{}, lines: map[figureRowKey]int{}}
-	r.surveyed = map[surveyKey]string{}
 	if err := r.readHeadings(t); err != nil {
 		return nil, nil, err
 	}
@@ -115,9 +112,7 @@ func ReadFigures(path, sheet string, year int) (years []assess.Year, notes []str
 		}
 	}
 	for _, key := range slices.Sorted(maps.Keys(r.years)) {
-		if err := r.nameSurveyedGroup(r.years[key]); err != nil {
-			return nil, nil, err
-		}
+		r.dropRepeatedSurvey(r.years[key])
 		if y := r.years[key]; !y.Empty() {
 			years = append(years, *y)
 		}
@@ -202,12 +197,11 @@ func (r *figureReader) readRow(row *Row) error {
 		err = cmp.Or(err, read.SetCount(key.group, m.Key, r.count(row, m.Key)))
 	}
 	for _, q := range assess.SurveyQuestions {
-		err = cmp.Or(err, read.SetSurvey(q.Key, plainNumber(r.cell(row, q.Key))))
+		err = cmp.Or(err, read.SetSurvey(key.group, q.Key, plainNumber(r.cell(row, q.Key))))
 	}
 	if err := cmp.Or(err, read.SetReason(key.group, r.cell(row, "reason"))); err != nil {
 		return err
 	}
-	r.noteSurveyed(key, read)
 	if r.years[key.year] == nil {
 		r.years[key.year] = &read
 		return nil
@@ -243,19 +237,6 @@ func (r *figureReader) keyOf(row *Row) (key figureRowKey, err error) {
 		return key, invalid("Enter the group, like “All staff” or “Trained overseas”.")
 	}
 	return key, nil
-}
-
-func addSurvey(y *assess.Year, read assess.Year) error {
-	for question, tenths := range read.Survey {
-		if earlier, given := y.Survey[question]; given && earlier != tenths {
-			return invalid("An earlier row has different survey figures for this year. %s", oneSurvey)
-		}
-		y.Survey[question] = tenths
-	}
-	if y.Source == "" || len(read.Survey) > 0 {
-		y.Source = cmp.Or(read.Source, y.Source)
-	}
-	return nil
 }
 
 func (r *figureReader) addGroup(key figureRowKey, read assess.Year, line int) error {

@@ -1,49 +1,41 @@
 package intake
 
 import (
-	"slices"
-	"strings"
+	"fmt"
 
 	"settle.example/settle/marketplace/assess"
 )
 
-const oneSurvey = "Settle keeps one set of survey results for each year. Enter the whole trust’s results on the “All staff” row, and remove the others."
-
-type surveyKey struct {
-	year     int
-	question string
-}
-
-// noteSurveyed records whose survey results a row gives. A result that is repeated for several groups is everyone's.
-func (r *figureReader) noteSurveyed(row figureRowKey, read assess.Year) {
-	for question := range read.Survey {
-		key, group := surveyKey{row.year, question}, row.group
-		if earlier := r.surveyed[key]; earlier != "" && earlier != group {
-			group = assess.AllStaff
+// addSurvey refuses different results for the parts of one group, because percentages cannot be added up.
+func addSurvey(y *assess.Year, read assess.Year) error {
+	for key, tenths := range read.Survey {
+		if earlier, given := y.Survey[key]; given && earlier != tenths {
+			return invalid("An earlier row for the same group has different survey results. Enter the whole group’s results on one row.")
 		}
-		r.surveyed[key] = group
 	}
-}
-
-// nameSurveyedGroup adds the group to the source, so that its results do not pass for the whole trust's.
-func (r *figureReader) nameSurveyedGroup(y *assess.Year) error {
-	var groups []string
-	for question := range y.Survey {
-		groups = appendOnce(groups, r.surveyed[surveyKey{y.Year, question}])
-	}
-	if len(groups) > 1 {
-		return invalid("The survey figures for %d are about different groups. %s", y.Year, oneSurvey)
-	}
-	if len(groups) == 0 || groups[0] == assess.AllStaff {
-		return nil
-	}
-	i := slices.IndexFunc(assess.Groups, func(g assess.Choice) bool { return g.Key == groups[0] })
-	label := assess.Groups[i].Label
-	if y.Source == "" {
-		return invalid("The survey figures for %d are only for “%s”. Enter their source in a “Survey source” column.", y.Year, label)
-	}
-	if !strings.Contains(strings.ToLower(y.Source), strings.ToLower(label)) {
-		y.Source += " (" + label + " only)"
+	if y.Source == "" || len(read.Survey) > 0 {
+		y.AddSurvey(read)
 	}
 	return nil
+}
+
+// dropRepeatedSurvey reads results that were copied down every row as the whole trust's. One match can be chance.
+func (r *figureReader) dropRepeatedSurvey(y *assess.Year) {
+	once := map[string]int{}
+	for _, g := range assess.Groups {
+		for _, q := range assess.SurveyQuestions {
+			tenths, given := y.Result(g.Key, q.Key)
+			key := assess.SurveyKey(assess.AllStaff, q.Key)
+			if earlier, seen := once[key]; given && seen && earlier != tenths {
+				return
+			}
+			if given {
+				once[key] = tenths
+			}
+		}
+	}
+	if len(y.Survey) > len(once)+1 {
+		y.Survey = once
+		r.notes = append(r.notes, fmt.Sprintf("The survey results for %d are the same for each group, so Settle has read them as those of all staff.", y.Year))
+	}
 }

@@ -60,9 +60,9 @@ func TestAStoredNumberMeansWhatItsColumnNeeds(t *testing.T) {
 
 func TestFiguresFromAWorkbook(t *testing.T) {
 	for _, c := range []struct{ headcount, harassment, format, want string }{
-		{general("5200.0"), number("0.253"), "0.00%", "headcount:5200] }] map[harassment:253]"},
+		{general("5200.0"), number("0.253"), "0.00%", "headcount:5200] }] map[all_harassment:253]"},
 		{general("5200"), number("5.0E-3"), "0.0%", "harassment:5]"},
-		{number("412.125"), general("25.3"), "#,##0", "headcount:412] }] map[harassment:253]"},
+		{number("412.125"), general("25.3"), "#,##0", "headcount:412] }] map[all_harassment:253]"},
 		{number("412.5"), "", "#,##0", "headcount:413]"},
 		{number("411.999"), "", "0.0", "headcount:412]"},
 		{general("412.125"), "", "", "must be a whole number"},

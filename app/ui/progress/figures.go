@@ -30,7 +30,9 @@ func (s *screen) figuresParts() []fyne.CanvasObject {
 	if charts := chartsOf(years); len(charts) > 0 {
 		parts = append(parts, xwidget.Columns(2, 420, look.Space16, charts...))
 	}
-	parts = append(parts, trendChart("Staff survey", years, surveyLines, surveyResult)...) // its key needs the whole width
+	for _, g := range assess.SurveyGroups { // each chart's key needs the whole width
+		parts = append(parts, trendChart(assess.ForGroup("Staff survey", g), years, surveyLines, resultOf(g.Key))...)
+	}
 	for _, y := range slices.Backward(years) {
 		var actions []fyne.CanvasObject
 		if leads {
@@ -82,9 +84,11 @@ func rateOf(measure string) percentOf {
 	}
 }
 
-func surveyResult(y assess.Year, question string) (float64, bool) {
-	tenths, ok := y.Survey[question]
-	return float64(tenths) / 10, ok
+func resultOf(group string) percentOf {
+	return func(y assess.Year, question string) (float64, bool) {
+		tenths, ok := y.Result(group, question)
+		return float64(tenths) / 10, ok
+	}
 }
 
 func formatPercent(v float64) string { return fmt.Sprintf("%.4g%%", v) }

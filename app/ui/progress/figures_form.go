@@ -38,7 +38,7 @@ func (s *screen) editFigures(was assess.Year) {
 		rows = append(rows, f.groupRow(g))
 	}
 	ui.ActForm{
-		Title: title, Verb: "Save figures", Cancel: "Cancel", Content: []fyne.CanvasObject{xwidget.Ruled(append(rows, f.surveyRow())...)},
+		Title: title, Verb: "Save figures", Cancel: "Cancel", Content: []fyne.CanvasObject{xwidget.Ruled(append(rows, f.surveyRows()...)...)},
 		Run: deskwork.Checked(s.desk, "The figures have been saved.", func() (marketplace.Command, error) {
 			number, err := assess.ParseYear(year.Text())
 			y := assess.NewYear(number)
@@ -72,21 +72,31 @@ func (f *figuresForm) groupRow(g assess.Choice) fyne.CanvasObject {
 	return xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Heading, g.Label), xwidget.Columns(2, 180, look.Space8, fields...))
 }
 
-func (f *figuresForm) surveyRow() fyne.CanvasObject {
-	rows := []fyne.CanvasObject{xwidget.NewText(xwidget.Heading, "Staff survey")}
+func (f *figuresForm) resultsRow(g assess.Choice) fyne.CanvasObject {
+	var fields []fyne.CanvasObject
 	for _, q := range assess.SurveyQuestions {
 		input := textField("")
-		if tenths, given := f.was.Survey[q.Key]; given {
+		if tenths, given := f.was.Result(g.Key, q.Key); given {
 			input.SetText(assess.FormatPercent(tenths))
 		}
-		rows = append(rows, xwidget.NewField(q.Label+" (%)", "", input).WithKey(q.Key))
-		f.setters = append(f.setters, func(y *assess.Year) error { return y.SetSurvey(q.Key, input.Text()) })
+		fields = append(fields, xwidget.NewField(q.Label+" (%)", "", input).WithKey(assess.SurveyKey(g.Key, q.Key)))
+		f.setters = append(f.setters, func(y *assess.Year) error { return y.SetSurvey(g.Key, q.Key, input.Text()) })
+	}
+	return xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Heading, "Staff survey: "+g.Label), xwidget.Columns(2, 180, look.Space8, fields...))
+}
+
+// surveyRows has the 2 groups that trusts usually compare, and any other that has results.
+func (f *figuresForm) surveyRows() (rows []fyne.CanvasObject) {
+	for _, g := range assess.SurveyGroups {
+		if g.Key == assess.AllStaff || g.Key == assess.TrainedOverseas || f.was.Surveyed(g.Key) {
+			rows = append(rows, f.resultsRow(g))
+		}
 	}
 	source := textField(f.was.Source)
 	f.setters = append(f.setters, func(y *assess.Year) error {
 		y.Source = source.Text()
 		return nil
 	})
-	hint := "Enter the name of the survey and which staff it covers. Only use published results."
-	return xwidget.VBox(look.Space8, append(rows, xwidget.NewField("Source", hint, source).WithKey("source"))...)
+	hint := "Enter the name of the survey. Only use published results."
+	return append(rows, xwidget.NewField("Survey source", hint, source).WithKey("source"))
 }

@@ -99,3 +99,16 @@ func TestTypedAndImportedFiguresMakeATrendWithoutStars(t *testing.T) {
 	expect.Equal(t, chart.Labels, []string{"2022", "2024"})
 	expect.Equal(t, chart.Series[0].Values, []float64{15, 10})
 }
+
+func TestEditingAYearKeepsEveryGroupsSurveyResults(t *testing.T) {
+	d, show := openPage(t)
+	show("figures")
+	d.Pick = filepath.Join(t.TempDir(), "figures.csv")
+	expect.NoError(t, os.WriteFile(d.Pick, []byte("Year,Group,Speak up %,Source\n2024,uk,63,Ours\n2024,overseas,48,Ours\n"), 0o600))
+	uitest.Press(t, d, "Import figures")
+	uitest.All[*xwidget.Button](d.Sheets[0].Content)[0].Tapped(nil)
+	uitest.Press(t, d, "Edit figures")
+	uitest.Find(lastDialog(d), func(f *xwidget.Field) bool { return f.Key == "all_speak_up" }).Control.(*xwidget.TextField).SetText("60")
+	expect.Equal(t, submit(d), true)
+	uitest.Wants(t, d.Page(), "60% (all staff), 63% (trained in the UK) and 48% (trained overseas)")
+}

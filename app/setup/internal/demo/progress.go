@@ -126,7 +126,11 @@ func (s *stage) workforceOf(t demoTrust) marketplace.Command {
 		} {
 			put(g.key, t.staff*g.staff/100, left*g.left/100, rose*g.rose/100, g.reason)
 		}
-		y.Survey = map[string]int{"harassment": 120 + 7*leave, "discrimination": 60 + 6*leave, "progression": 660 - 9*leave, "speak_up": 720 - 8*leave}
+		for question, tenths := range map[string]int{
+			"harassment": 120 + 7*leave, "discrimination": 60 + 6*leave, "progression": 660 - 9*leave, "speak_up": 720 - 8*leave,
+		} {
+			y.Survey[assess.SurveyKey(assess.AllStaff, question)] = tenths
+		}
 		y.Source = "Example staff survey"
 		save.Years = append(save.Years, y)
 	}

@@ -279,7 +279,7 @@ func (c *Cover) ranking() (sentences []string) {
 		var labels []string
 		for _, step := range CoverSteps {
 			isAhead := func(other string) bool { return c.Share(org, step.Key).isBehind(c.Share(other, step.Key)) }
-			if c.Share(org, step.Key).isRisk() && slices.ContainsFunc(c.Orgs, isAhead) {
+			if c.Share(org, step.Key).isLow() && slices.ContainsFunc(c.Orgs, isAhead) {
 				labels = append(labels, step.Label)
 			}
 		}

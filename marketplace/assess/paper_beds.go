@@ -64,16 +64,6 @@ func (b *paper) bedRisk() risk {
 	return r
 }
 
-// noShortageSentence is left out if nobody needs a bed, because then there was nothing to find.
-func (b *paper) noShortageSentence() []string {
-	months := b.outlook.Months
-	isNeeded := slices.ContainsFunc(months, func(m shortage.Month) bool { return m.Hardest.Needed > 0 })
-	if !isNeeded || len(b.bedRisk().facts)+len(b.outlook.Unlocated.Orgs) > 0 {
-		return nil
-	}
-	return []string{"No shortage of beds was found up to " + (months[len(months)-1].Nights.To - 1).Long() + "."}
-}
-
 const housed = "everyone has somewhere to stay"
 
 // stayRisk is about records that are missing from stays.

@@ -85,9 +85,6 @@ func (b *paper) keyFigures() []report.Section {
 	if len(b.recent) > 0 {
 		section.Paragraphs = append(section.Paragraphs, b.leaversSentence())
 	}
-	if b.printed {
-		section.Paragraphs = append(section.Paragraphs, b.noShortageSentence()...)
-	}
 	if section.Paragraphs == nil {
 		return nil
 	}

@@ -73,7 +73,7 @@ func TestTheFrontPageLeadsFromRisksToOwnersAndDates(t *testing.T) {
 		"[Estimated savings on rent £2,000 £0 Up £2,000]", "[Airport pickups (to the nearest 5) 30 0 Up 30]",
 	})
 	expect.Equal(t, r.Sections[0].Paragraphs, []string{
-		"Support: Recorded support is low, or may be, at B (1 step).",
+		"Support: Recorded support is low at B (1 step).",
 		"Retention: Turnover of staff trained overseas at B was 20% in the year ending in 2026, compared with 15% the year " +
 			"before and 10% for staff trained in the UK.",
 		"Nights: In 3 months, guests stayed for 400 nights across the whole scheme. The rent was an estimated £2,000 below the local average.",

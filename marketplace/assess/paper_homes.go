@@ -13,7 +13,7 @@ import (
 
 func (p *Progress) homesNote() string {
 	return "Staff homes are spare rooms in colleagues’ own homes. Imported stays with no known room or host are not counted as these. " +
-		"A guest who arrived in the period counts as phoned once their first call is recorded as made." +
+		"A guest who arrived in the period counts as phoned if their first call is recorded as made no more than a week late." +
 		p.unlessExact(" That share is rounded to the nearest 10%, but 100% means every guest.")
 }
 
@@ -32,14 +32,17 @@ func (b *paper) readHomes(ctx context.Context) (err error) {
 		}
 	}
 	earlier, err := b.arrived(ctx, support.Filter{Landed: previous.Range, Detail: support.Steps})
-	now.calls, previous.calls = b.firstCalls(b.cover.people, now.From), b.firstCalls(earlier, previous.From)
+	b.countCalls(now, b.cover.people)
+	b.countCalls(previous, earlier)
 	return err
 }
 
-// firstCalls counts every guest who has landed, because a call that was marked as not needed was not made.
-func (p *Progress) firstCalls(people support.People, from marketplace.Date) Share {
-	guests := people.Where(func(x *support.Person) bool { return x.Guest && x.Landed >= from })
-	return Share{due: len(guests), received: len(guests.With(catchup.First, support.Received)), exact: p.exact}
+// countCalls counts every guest who has landed, because a call that was marked as not needed was not made.
+func (b *paper) countCalls(in *period, people support.People) {
+	guests := people.Where(func(x *support.Person) bool { return x.Guest && x.Landed >= in.From })
+	phoned := guests.With(catchup.First, support.Received)
+	in.lateCalls = len(phoned.Where(func(x *support.Person) bool { return x.PhonedLate }))
+	in.calls = Share{due: len(guests), received: len(phoned) - in.lateCalls, exact: b.exact}
 }
 
 func (b *paper) phoned(in period) report.Cell {

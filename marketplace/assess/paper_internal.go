@@ -19,7 +19,7 @@ const internalNote = "This paper has exact figures for what the scheme did, so a
 const exactCoverNote = "Figures for support are based on what is recorded in Settle. They " + whoCounts +
 	" Confirmed beds are rounded to the nearest 10%, and a star (*) means that fewer than 8 people needed one."
 
-const approvedLabel = "Hosts approved during the stay"
+const approvedLabel = "Hosts approved for the whole stay"
 
 // readExactly keeps the months that the ordinary paper chose. Other months would say more about answers and incidents.
 func (b *paper) readExactly(ctx context.Context) (err error) {
@@ -59,9 +59,13 @@ func approvals(f safety.Figures) Share {
 }
 
 func (b *paper) callsRisk() risk {
-	r, calls := risk{topic: "First calls", major: true}, b.periods.now.calls
-	if b.exact && calls.received < calls.due {
-		r.add("No first call is recorded for "+outOf(calls.due-calls.received, calls.due, "guest")+".", "every guest is phoned after arriving")
+	const phoned = "every guest is phoned soon after arriving"
+	r, calls, late := risk{topic: "First calls", major: true}, b.periods.now.calls, b.periods.now.lateCalls
+	if missed := calls.due - calls.received - late; b.exact && missed > 0 {
+		r.add("No first call is recorded for "+outOf(missed, calls.due, "guest")+".", phoned)
+	}
+	if b.exact && late > 0 {
+		r.add("The first call was over a week late for "+outOf(late, calls.due, "guest")+".", phoned)
 	}
 	return r
 }

@@ -34,7 +34,7 @@ func TestAnInternalPaperTellsACarelessSchemeFromACarefulOne(t *testing.T) {
 		}
 		for _, want := range []string{
 			"140 nights in staff homes 5 guests, and 5 hosts", "whoever pays it £1,800.00", "Recorded support is low at",
-			fmt.Sprintf("approved during the stay %d of 5 Guests phoned after arriving %[1]d of 5", cared),
+			fmt.Sprintf("approved for the whole stay %d of 5 Guests phoned after arriving %[1]d of 5", cared),
 		} {
 			expect.Contains(t, pages[0], want)
 		}
@@ -45,6 +45,44 @@ func TestAnInternalPaperTellsACarelessSchemeFromACarefulOne(t *testing.T) {
 		}
 		expect.Contains(t, strings.Join(pages, " "), "Confirmed bed * Airport pickup 0 of 5")
 	}
+}
+
+func TestChecksAndCallsThatCameLateDoNotReadAsCareful(t *testing.T) {
+	s := newScheme(t, 3)
+	approve := func(host int) {
+		s.Do(s.lead, safety.Approve{People: s.hosts[host : host+1], Checks: safety.UsualPolicy().Host})
+	}
+	s.moveIn(s.bookings)
+	approve(0)
+	s.wait(1)
+	approve(1)
+	s.wait(7)
+	s.Do(s.lead, m.TickStep{Arrival: s.guests[0], Step: "checkin_1", State: m.StepDone})
+	s.wait(1)
+	s.Do(s.lead, m.TickStep{Arrival: s.guests[1], Step: "checkin_1", State: m.StepDone})
+	s.wait(18)
+	approve(2)
+	s.wait(45)
+	page := s.firstPage(anInternalYear)
+	for _, want := range []string{
+		"2 of 3 hosts had a guest without being approved", "whole stay 1 of 3 Guests phoned after arriving 1 of 3",
+		"No first call is recorded for 1 of 3 guests. The first call was over a week late for 1 of 3 guests.",
+	} {
+		expect.Contains(t, page, want)
+	}
+}
+
+func TestAHostWhoseApprovalLapsedForSomeNightsIsARisk(t *testing.T) {
+	s := newScheme(t, 1)
+	approve := safety.Approve{People: s.hosts, Checks: safety.UsualPolicy().Host}
+	expiring := approve
+	expiring.On = m.DateOf(s.Now.AddDate(-2, 0, 10))
+	s.Do(s.lead, expiring)
+	s.moveIn(s.bookings)
+	s.wait(15)
+	s.Do(s.lead, approve)
+	s.wait(55)
+	expect.Contains(t, s.firstPage(anInternalYear), "1 of 1 host had a guest without being approved")
 }
 
 func TestOnlyACoordinatorCreatesAnInternalPaper(t *testing.T) {

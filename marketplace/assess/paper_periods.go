@@ -29,7 +29,9 @@ type period struct {
 	savingNotes  []string
 
 	ledger report.Ledger // exact
-	calls  Share         // first calls to the guests who landed
+	calls  Share         // first calls that were made in time, to the guests who landed
+
+	lateCalls int
 }
 
 // periods is a period with the one before it.
@@ -289,8 +291,8 @@ func (c periods) withoutSaving() string {
 		"or have no local average rent. Their nights are counted."
 }
 
-const nightsNote = "“Nights” means the number of nights that guests stayed. Savings are estimated by subtracting the " +
-	"agreed rent from the average rent for a room in the area. Both include nights when a room was kept for a late guest."
+const nightsNote = "“Nights” means the number of nights that guests stayed. Savings are estimated by subtracting all the " +
+	"agreed rent from the area’s average rent for those nights."
 
 const starNote = "In the figures for guests, nights, money and help from volunteers, a star (*) replaces a figure that covers " +
 	"fewer than 8 people, or only one room or volunteer. " +

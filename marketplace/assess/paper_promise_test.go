@@ -184,9 +184,10 @@ func TestAFewGuestsApprovalsAndCallsDoNotChangeTheFirstPage(t *testing.T) {
 func TestEverySmallNumberOfCallsGivesTheSameShare(t *testing.T) {
 	s := newScheme(t, 10)
 	s.moveIn(s.bookings)
+	calledOn := m.DateOf(s.Now) + 1
 	s.wait(70)
 	for i, want := range append(slices.Repeat([]string{"Fewer than 8 of about 10"}, 7), "80%", "85% or more", "85% or more") {
-		s.Do(s.lead, m.TickStep{Arrival: s.guests[i], Step: "checkin_1", State: m.StepDone})
+		s.Do(s.lead, m.TickStep{Arrival: s.guests[i], Step: "checkin_1", State: m.StepDone, On: calledOn})
 		expect.Contains(t, s.firstPage(aYear), "phoned after arriving "+want)
 	}
 }
@@ -206,17 +207,27 @@ func TestANoShowOnlyCountsOnceSheIsKnownToBeHere(t *testing.T) {
 func TestAllPhonedMeansEveryGuest(t *testing.T) {
 	s := newScheme(t, 20)
 	s.moveIn(s.bookings)
+	calledOn := m.DateOf(s.Now) + 1
 	s.wait(70)
 	for _, guest := range s.guests[1:] {
-		s.Do(s.lead, m.TickStep{Arrival: guest, Step: "checkin_1", State: m.StepDone})
+		s.Do(s.lead, m.TickStep{Arrival: guest, Step: "checkin_1", State: m.StepDone, On: calledOn})
 	}
 	for _, c := range []struct {
 		state m.StepState
 		want  string
 	}{{m.StepNotNeeded, "95% or more"}, {m.StepOpen, "95% or more"}, {m.StepDone, "100%"}} {
-		s.Do(s.lead, m.TickStep{Arrival: s.guests[0], Step: "checkin_1", State: c.state})
+		s.Do(s.lead, m.TickStep{Arrival: s.guests[0], Step: "checkin_1", State: c.state, On: calledOn})
 		expect.Contains(t, s.firstPage(aYear), "phoned after arriving "+c.want)
 	}
+}
+
+func TestAPaperNeverSaysThatThereAreEnoughBeds(t *testing.T) {
+	s := newScheme(t, 2)
+	s.Do(s.lead, m.RecordArrival{
+		Facts:    m.ArrivalFacts{Org: org, Group: "nurse", At: m.InstantOf(s.Now.AddDate(0, 0, 40)), Airport: "LHR", Nights: 28, Budget: 50_00},
+		Personal: m.Personal{Given: "Ada", Family: "Obi"},
+	})
+	expect.Lacks(t, strings.Join(s.pages(aYear), " "), "No shortage")
 }
 
 func TestAFirstPaperComparesWithNothing(t *testing.T) {

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/feature/support"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/report"
@@ -26,7 +25,7 @@ func (c *Cover) weaknesses() (all []weakness) {
 			same := slices.IndexFunc(all, func(w weakness) bool { return w.org == org && w.share.Cell() == share.Cell() })
 			if same >= 0 {
 				all[same].labels = append(all[same].labels, step.Label)
-			} else if share.isRisk() {
+			} else if share.isLow() {
 				all = append(all, weakness{org, []string{step.Label}, share})
 			}
 		}
@@ -39,9 +38,9 @@ func (c *Cover) weakerFirst(x, y weakness) int {
 	return cmp.Or(c.lowSteps(y.org)-c.lowSteps(x.org), cmp.Compare(x.share.atMost(), y.share.atMost()))
 }
 
-// lowSteps counts the steps on which an organisation's support is low, or may be.
+// lowSteps counts the steps on which an organisation's support is low.
 func (c *Cover) lowSteps(org string) int {
-	return len(slices.DeleteFunc(slices.Clone(CoverSteps), func(step Choice) bool { return !c.Share(org, step.Key).isRisk() }))
+	return len(slices.DeleteFunc(slices.Clone(CoverSteps), func(step Choice) bool { return !c.Share(org, step.Key).isLow() }))
 }
 
 // orgsWith returns the organisations that have any such share, by name.
@@ -53,26 +52,31 @@ func (c *Cover) orgsWith(is func(Share) bool) []string {
 
 // supportRisk names the organisations whose support is low in the period, and then any others that are low over a year.
 func (b *paper) supportRisk() risk {
-	r, low := risk{topic: "Support", major: true, subject: "support for arrivals"}, b.lowWords()
-	orgs := b.cover.orgsWith(Share.isRisk)
+	r, doubt := risk{topic: "Support", major: true, subject: "support for arrivals"}, "."
+	if len(b.unclearOrgs()) > 0 { // or a better trust would seem to be the worst
+		doubt = ", and a hidden figure could be lower."
+	}
+	orgs := b.cover.orgsWith(Share.isLow)
 	if len(orgs) > 0 {
-		r.facts = append(r.facts, "Recorded support is "+low+" at "+b.withLowSteps(orgs)+".")
+		r.facts = append(r.facts, "Recorded support is low at "+b.withLowSteps(orgs)+doubt)
+		doubt = "."
 	}
 	// A quarter has so few arrivals that it can hide the weakest trust.
 	isNamed := func(org string) bool { return slices.Contains(orgs, org) }
-	if others := slices.DeleteFunc(b.year.orgsWith(Share.isRisk), isNamed); len(others) > 0 {
+	if others := slices.DeleteFunc(b.year.orgsWith(Share.isLow), isNamed); len(others) > 0 {
 		lastDay := b.periods.now.To - 1
-		r.facts = append(r.facts, "Over the 12 months to "+lastDay.Long()+", recorded support is "+low+" at "+b.allNames(others)+".")
+		r.facts = append(r.facts, "Over the 12 months to "+lastDay.Long()+", recorded support is low at "+b.allNames(others)+doubt)
 	}
 	return r
 }
 
-// lowWords are the same for every organisation, because a share that only may be low can be the lowest.
-func (b *paper) lowWords() string {
-	if slices.ContainsFunc(slices.Concat(b.cover.Orgs, b.year.Orgs), b.mayBeLowOnBeds) {
-		return "low, or may be,"
+// unclearOrgs returns the organisations with an unclear share in the period or its year, and any others that are given.
+func (b *paper) unclearOrgs(others ...string) []string {
+	orgs := map[string]bool{}
+	for _, org := range slices.Concat(b.cover.orgsWith(Share.isUnclear), b.year.orgsWith(Share.isUnclear), others) {
+		orgs[org] = true
 	}
-	return "low" + b.unlessExact(", or may be,")
+	return orgsByName(b.Progress, orgs)
 }
 
 // withLowSteps names organisations, starting with the one that is low on most steps.
@@ -85,25 +89,25 @@ func (b *paper) withLowSteps(orgs []string) string {
 	return plural.And(names)
 }
 
-// mayBeLowOnBeds is about the one share that an internal paper does not give exactly.
-func (b *paper) mayBeLowOnBeds(org string) bool {
-	return b.cover.Share(org, support.StepBed).FewOf()+b.year.Share(org, support.StepBed).FewOf() > 0
-}
-
 // hiddenRisk stops a star, or silence, being read as good news. It does not depend on what is hidden.
 func (b *paper) hiddenRisk() risk {
 	r := risk{topic: "Not known"}
-	orgs := b.cover.orgsWith(func(s Share) bool { return !s.exact && isSmall(s.due) })
+	orgs := b.unclearOrgs(b.cover.orgsWith(func(s Share) bool { return !s.exact && isSmall(s.due) })...)
 	switch {
 	case b.exact && isSmall(b.arrivals()):
 		r.facts = append(r.facts, "Too few people arrived to show whether everyone had a bed. Ask the scheme’s lead in private.")
 	case b.exact && len(orgs) > 0:
-		r.facts = append(r.facts, "There are too few people to show confirmed beds at "+b.someNames(orgs)+".")
+		r.facts = append(r.facts, "There are too few people to show confirmed beds at "+b.allNames(orgs)+".")
 	case isSmall(b.arrivals()):
+		orgs = b.unclearOrgs()
 		r.facts = append(r.facts, "So few people arrived that some risks cannot be shown without "+
 			"identifying someone. Ask the scheme’s lead about beds, right to rent checks and support.")
-	case len(orgs) > 0:
-		r.facts = append(r.facts, "There are too few people to show some support at "+b.someNames(orgs)+", so it could be low.")
+	}
+	if len(orgs) > 0 && !b.exact {
+		r.facts = append(r.facts, "There are too few people to show some support at "+b.allNames(orgs)+", so it could be low.")
+	}
+	if len(b.unclearOrgs()) > 0 {
+		r.assured = append(r.assured, "support is given where its figures are hidden")
 	}
 	if s := b.safety; s != nil && isSmall(s.now.Stayed) && !b.exact {
 		r.add("There were too few guests"+b.only(s.org)+" to say whether every host was approved.", hostsChecked)

@@ -4,6 +4,7 @@ import (
 	"math/rand/v2"
 	"reflect"
 	"slices"
+	"strings"
 	"testing"
 
 	"settle.example/settle/internal/feature/support"
@@ -21,23 +22,35 @@ func TestRisksNameEveryTrustWithPoorSupport(t *testing.T) {
 	s.supported("D", 16, 20)
 	s.supported("E", 0, 7)
 	r := s.paper(t, 3)
-	expect.Contains(t, opening(r), "Recorded support is low, or may be, at A (1 step), B (1 step) and C (1 step).")
+	expect.Contains(t, opening(r), "Recorded support is low at B (1 step) and C (1 step), and a hidden figure could be lower.")
 	expect.Equal(t, rowsOf(r, weakestHeading), []string{
-		"[Airport pickup C Fewer than 8 of about 25]", "[Airport pickup B 50%]", "[Airport pickup A Fewer than 8 of about 10]",
+		"[Airport pickup C Fewer than 8 of about 25]", "[Airport pickup B 50%]",
 	})
-	expect.Contains(t, sectionOf(r, "Other risks").Paragraphs[0], "at E, so it could be low")
+	expect.Contains(t, sectionOf(r, "Other risks").Paragraphs[0], "at A and E, so it could be low")
+}
+
+func TestATrustIsOnlyCalledLowIfItsFigureShowsThat(t *testing.T) {
+	for due := 8; due <= 16; due++ {
+		for received := range due + 1 {
+			var s source
+			s.supported("A", received, due)
+			first, isLow := opening(s.paper(t, 3)), support.Count{Due: due, Received: received}.Low()
+			expect.Equal(t, strings.Contains(first, "is low at A") && !isLow, false, first)
+			expect.Equal(t, strings.Contains(first, " at A") || !isLow, true, first)
+		}
+	}
 }
 
 func TestTheTrustWithMostLowStepsComesFirst(t *testing.T) {
 	var s source
 	s.supported("A", 8, 11)
-	s.supported("B", 1, 10)
+	s.supported("B", 0, 10)
 	noInduction := missed
 	noInduction.Key = "induction"
 	s.add(10, "B", 1, 10, noInduction)
 	r := s.paper(t, 3)
 	expect.Contains(t, opening(r), "at B (2 steps) and A (1 step).")
-	expect.Equal(t, rowsOf(r, weakestHeading)[2], "[Airport pickup A 70%]")
+	expect.Equal(t, rowsOf(r, weakestHeading)[1], "[Airport pickup A 70%]")
 }
 
 func TestTheScreenAndThePaperAgreeOnWhatIsLow(t *testing.T) {
@@ -48,7 +61,7 @@ func TestTheScreenAndThePaperAgreeOnWhatIsLow(t *testing.T) {
 			exact := 100 * float64(received) / float64(due)
 			expect.Equal(t, least <= exact && exact <= most, true, share)
 			expect.Equal(t, low, exact < 75, share)
-			expect.Equal(t, low && !share.isRisk() || !low && share.isLow(), false, share)
+			expect.Equal(t, low && !share.isLow() && !share.isUnclear() || !low && share.isLow(), false, share)
 		}
 	}
 }
@@ -90,8 +103,8 @@ func TestAQuartersRiskNamesATrustThatIsLowOverTheYear(t *testing.T) {
 	s.add(6, "B", 5, 10, missed)
 	s.add(20, "C", 13, 10, missed)
 	s.add(20, "D", 0, 10, missed)
-	expect.Contains(t, opening(s.paper(t, 3)), "Support: Recorded support is low, or may be, at A (1 step). "+
-		"Over the 12 months to 31 December 2026, recorded support is low, or may be, at B.\n")
+	expect.Contains(t, opening(s.paper(t, 3)), "Support: Over the 12 months to 31 December 2026, recorded support is low at B, and a hidden "+
+		"figure could be lower.\n")
 }
 
 func TestEverySmallCountOverTheYearGivesTheSameRisk(t *testing.T) {
@@ -102,7 +115,7 @@ func TestEverySmallCountOverTheYearGivesTheSameRisk(t *testing.T) {
 		s.add(6-earlier, "A", 5, 10, missed)
 		return s.paper(t, 3).Sections[0].Paragraphs[0]
 	}
-	expect.Contains(t, risk(1, 0), "Over the 12 months")
+	expect.Contains(t, risk(1, 0), "too few people to show some support at A, so it could be low")
 	for inQuarter := 1; inQuarter <= 6; inQuarter++ {
 		for earlier := range 8 - inQuarter {
 			expect.Equal(t, risk(inQuarter, earlier), risk(1, 0))

@@ -111,5 +111,5 @@ func (s Share) isLow() bool {
 	return s.atMost() <= support.LowPercent+5
 }
 
-// isRisk also includes "Fewer than 8 of about 10", which could be 1 of 12 or 7 of 8.
-func (s Share) isRisk() bool { return s.isLow() || s.FewOf() > 0 }
+// isUnclear is true of "Fewer than 8 of about 10", which could be 1 of 12 or 7 of 8.
+func (s Share) isUnclear() bool { return s.FewOf() > 0 && !s.isLow() }

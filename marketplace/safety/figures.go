@@ -25,7 +25,7 @@ type Figures struct {
 	StillOpen       int // incidents that are open today, whenever they began
 	UnreadIncidents int // opened in the period or still open, and not passed on to this computer
 
-	Stayed, WithUnapproved int // guests, and those of them whose host had no approval that lasted until their last night
+	Stayed, WithUnapproved int // guests, and those of them whose host was not approved on every night of their stay
 
 	HostsWithGuests, UnapprovedHosts int // the hosts of those guests, and those of them who lacked that approval for any stay
 }
@@ -132,7 +132,7 @@ func (c *counter) countStays() {
 	unapprovedHosts := map[marketplace.ID]bool{} // has every host
 	for _, l := range lodgings {
 		if c.coversOrg(l.GuestOrg) {
-			unapproved := l.InHome && !c.wasApproved(l.Host, min(l.Leaves, c.today)-1)
+			unapproved := l.InHome && !c.wasApprovedThroughout(l.Host, l.Nights.From, min(l.Nights.To, c.today)-1)
 			withUnapproved[l.Guest] = withUnapproved[l.Guest] || unapproved
 			if l.InHome {
 				host := cmp.Or(c.merges().Kept(l.Host), l.UnclaimedHome)
@@ -156,6 +156,17 @@ func (c *counter) countStays() {
 		c.figures.HostsWithGuests++
 		addIf(&c.figures.UnapprovedHosts, unapproved)
 	}
+}
+
+// wasApprovedThroughout looks at the first and last nights, and at each night between them on which a gap could begin.
+func (c *counter) wasApprovedThroughout(host marketplace.ID, first, last marketplace.Date) bool {
+	nights := []marketplace.Date{first, last}
+	for _, e := range c.checked[c.merges().Kept(host)] {
+		nights = append(nights, e.Clock.Instant().Date(), lastHostingDay(e.Fact.(*marketplace.MemberChecked))+1)
+	}
+	return !slices.ContainsFunc(nights, func(night marketplace.Date) bool {
+		return first <= night && night <= last && !c.wasApproved(host, night)
+	})
 }
 
 // wasApproved reports whether a host's approval covered a night. Withdrawing a check undoes that, but a stop does

@@ -179,6 +179,32 @@ func (x helpIndex) EndedForSafety() ([]marketplace.ID, error) {
 	return x.a.ids(x.ctx, "SELECT id FROM booking WHERE reason = {reason: safety} ORDER BY ended_at, id")
 }
 
+// bookedLodgings leaves out the nights before a late landing.
+func (x helpIndex) bookedLodgings(nights marketplace.Range) (all []safetyrows.Lodging, _ error) {
+	dues, err := x.a.lateDues(x.ctx, "b.ends > ? AND b.starts < ?", nights.From, nights.To)
+	if err != nil {
+		return nil, err
+	}
+	err = x.a.each(x.ctx, `SELECT b.id, b.starts, b.ends, b.arrived_on, p.arrival, b.guest_org, b.host_org,
+			iif(r.supply = ?3 AND ifnull(r.host, r.owner) IS NULL, ifnull(r.home, r.id), NULL),
+			r.supply = ?3, ifnull(r.host, r.owner), `+stayedFrom+`, ifnull(p.left_on, `+stayedTo+`)
+		FROM booking b CROSS JOIN room r ON r.room = b.room CROSS JOIN booking_person p ON p.booking = b.booking
+		WHERE (b.state = {booking: confirmed} OR `+stayBegan+`) AND max(`+stayedFrom+`, ?1) < min(`+stayedTo+`, ?2)
+			AND (p.left_on IS NULL OR p.left_on > ?1)`,
+		[]any{nights.From, nights.To, marketplace.SupplyHome}, func(scan scanner) error {
+			var b marketplace.BookingRow
+			var l safetyrows.Lodging
+			err := scan(&b.Booking, &b.Dates.From, &b.Dates.To, &b.ArrivedOn,
+				&l.Guest, &l.GuestOrg, &l.HostOrg, &l.UnclaimedHome, &l.InHome, &l.Host, &l.Nights.From, &l.Nights.To)
+			l.Nights.From = max(l.Nights.From, marketplace.EmptyUntil(b.Dates, b.ArrivedOn, dues[b.Booking]))
+			if l.Nights.Clip(nights).Nights() > 0 {
+				all = append(all, l)
+			}
+			return err
+		})
+	return all, err
+}
+
 // Lodgings implements [safetyrows.Lodgings].
 func (x helpIndex) Lodgings(nights marketplace.Range) ([]safetyrows.Lodging, error) {
 	imported, err := x.a.importedStays(x.ctx, nights.From)
@@ -188,23 +214,14 @@ func (x helpIndex) Lodgings(nights marketplace.Range) ([]safetyrows.Lodging, err
 	if err != nil {
 		return nil, err
 	}
-	all, err := collect(x.ctx, x.a, `SELECT p.arrival, b.guest_org, b.host_org,
-			iif(r.supply = ?3 AND ifnull(r.host, r.owner) IS NULL, ifnull(r.home, r.id), NULL),
-			r.supply = ?3, ifnull(r.host, r.owner), ifnull(p.left_on, `+stayedTo+`)
-		FROM booking b CROSS JOIN room r ON r.room = b.room CROSS JOIN booking_person p ON p.booking = b.booking
-		WHERE (b.state = {booking: confirmed} OR `+stayBegan+`) AND max(`+stayedFrom+`, ?1) < min(`+stayedTo+`, ?2)
-			AND (p.left_on IS NULL OR p.left_on > ?1)`,
-		[]any{nights.From, nights.To, marketplace.SupplyHome},
-		func(l *safetyrows.Lodging) []any {
-			return []any{&l.Guest, &l.GuestOrg, &l.HostOrg, &l.UnclaimedHome, &l.InHome, &l.Host, &l.Leaves}
-		})
+	all, err := x.bookedLodgings(nights)
 	for _, s := range imported {
 		if !s.Slept.Overlaps(nights) {
 			continue
 		}
 		inHome := s.Supply == marketplace.SupplyHome && !s.SupplyUnknown
 		for _, guest := range s.Persons {
-			all = append(all, safetyrows.Lodging{Guest: guest, GuestOrg: s.GuestOrg, InHome: inHome, Host: s.HostID, Leaves: s.Slept.To, Imported: true})
+			all = append(all, safetyrows.Lodging{Guest: guest, GuestOrg: s.GuestOrg, InHome: inHome, Host: s.HostID, Nights: s.Slept, Imported: true})
 		}
 	}
 	return all, err

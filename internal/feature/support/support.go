@@ -6,6 +6,7 @@ import (
 	"context"
 	"slices"
 
+	"settle.example/settle/internal/feature/catchup"
 	"settle.example/settle/marketplace"
 )
 
@@ -43,6 +44,8 @@ type Person struct {
 	Guest    bool             // they had a bed through Settle
 	NoBed    bool             // is recorded for the night that they landed
 	Unhoused marketplace.Date // when their stay ended, if no next home is recorded
+
+	PhonedLate bool // their first call was made, but over a week after it was due
 
 	SupportWorker bool // a medical support worker
 	Stage         marketplace.RegistrationStage
@@ -85,6 +88,7 @@ func Of(j *marketplace.Journey, until marketplace.Date) Person {
 			p.Steps = append(p.Steps, Step{j.Steps[i].Key, outcome})
 		}
 	}
+	p.PhonedLate = wasPhonedLate(j)
 	bed := "bed_booked"
 	if j.Step(bed) == nil { // a trust can switch it off
 		bed = StepBed
@@ -106,6 +110,19 @@ func outcomeOf(step *marketplace.PlannedStep, until marketplace.Date) Outcome {
 		return NotDue
 	}
 	return Missed
+}
+
+// wasPhonedLate goes by the calls that were made, because a later one can stand in for the first.
+func wasPhonedLate(j *marketplace.Journey) bool {
+	const graceDays = 7
+	first := j.Step(catchup.First)
+	if first == nil || first.Status != marketplace.StatusDone {
+		return false
+	}
+	lastDay := max(first.Due, j.Lands.Date()+1) + graceDays
+	return !slices.ContainsFunc(j.Steps, func(s marketplace.PlannedStep) bool {
+		return s.IsCheckIn() && s.Status == marketplace.StatusDone && !s.On.IsZero() && s.On <= lastDay
+	})
 }
 
 // bedCameLate is needed because any booking answers the step, even one that began weeks after the landing.

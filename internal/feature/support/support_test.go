@@ -13,6 +13,7 @@ import (
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assess"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -44,14 +45,17 @@ func (s scheme) people(on *storetest.Computer, detail support.Detail) support.Pe
 	return all
 }
 
-// named reports whether the board paper's risk about support names a trust.
+// named reports whether the board paper's risks say that a trust's support is low, or could be.
 func (s scheme) named(org string) bool {
 	p, err := assess.Read(s.T.Context(), s.coordinator, s.Now)
 	expect.NoError(s.T, err)
 	paper, err := p.BoardPaper(s.T.Context(), assess.PaperPeriod{Months: 12})
 	expect.NoError(s.T, err)
-	return slices.ContainsFunc(paper.Sections[0].Paragraphs, func(risk string) bool {
-		return strings.HasPrefix(risk, "Support:") && strings.Contains(risk, p.Name(org))
+	return slices.ContainsFunc(paper.Sections[:paper.Front], func(s report.Section) bool {
+		return slices.ContainsFunc(s.Paragraphs, func(risk string) bool {
+			isAboutSupport := strings.HasPrefix(risk, "Support:") || strings.Contains(risk, "so it could be low")
+			return isAboutSupport && strings.Contains(risk, p.Name(org))
+		})
 	})
 }
 

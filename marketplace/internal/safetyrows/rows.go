@@ -57,7 +57,7 @@ type Lodging struct {
 	GuestOrg, HostOrg string
 	UnclaimedHome     marketplace.ID // the private home, or else its room, if no member is its host
 	Host              marketplace.ID
-	Leaves            marketplace.Date
+	Nights            marketplace.Range // the guest's own, in all periods
 	InHome, Imported  bool
 }
 

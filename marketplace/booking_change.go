@@ -237,10 +237,10 @@ func (b *Booking) TotalIf(dates Range, week Pence, on Date) Pence {
 	return rent
 }
 
-// SleptBy returns the nights slept before a day and their rent, as reports and the tax page count them.
+// SleptBy returns the nights slept before a day and all the rent until then, as reports count them.
 func (b *Booking) SleptBy(today Date) (nights int, rent Pence) {
 	EachStay(&System{}, &Room{Bookings: []*Booking{b}}, today, func(s *Stay) {
-		nights += s.Slept.Nights()
+		nights += s.Occupied().Nights()
 		rent += s.Rent()
 	})
 	return nights, rent
@@ -263,13 +263,13 @@ func (b *Booking) Rents() string {
 	return strings.Join(append(rents, b.Week.Week()+from), ", then ")
 }
 
-// Rent returns the rent of the nights slept.
+// Rent returns the rent so far.
 func (s *Stay) Rent() Pence {
 	rent, _ := s.cost(s.Slept)
 	return rent
 }
 
-// Saving returns the nights slept at the area average, less their rent.
+// Saving returns the nights slept at the area average, less all the rent.
 func (s *Stay) Saving() Pence {
 	rent, average := s.cost(s.Slept)
 	return average - rent
@@ -277,16 +277,16 @@ func (s *Stay) Saving() Pence {
 
 // cost returns the cost of some nights of the stay, at its rents and at the area average. All amounts for bookings,
 // reports and tax years come from here. The nights at one rent are rounded once, so the parts of a stay always add up
-// to the penny. If the average is unknown, the rent is used.
+// to the penny. An empty night is worth nothing at the average. If the average is unknown, the rent is used.
 func (s *Stay) cost(nights Range) (rent, average Pence) {
 	from := s.firstNight()
 	add := func(week, avgWeek Pence, until Date) {
-		if avgWeek <= 0 {
-			avgWeek = week
-		}
-		if in := nights.Clip(Range{from, until}); in.Nights() > 0 {
-			rent += Rent(week, int(in.To-from)) - Rent(week, int(in.From-from))
-			average += Rent(avgWeek, int(in.To-from)) - Rent(avgWeek, int(in.From-from))
+		paid := rentFrom(from, week, nights.Clip(Range{from, until}))
+		rent += paid
+		if first := max(from, s.EmptyUntil); avgWeek > 0 {
+			average += rentFrom(first, avgWeek, nights.Clip(Range{first, until}))
+		} else {
+			average += paid
 		}
 		from = max(from, until)
 	}
@@ -295,6 +295,14 @@ func (s *Stay) cost(nights Range) (rent, average Pence) {
 	}
 	add(s.Week, s.AvgWeek, MaxDate)
 	return rent, average
+}
+
+// rentFrom returns what some nights add to the rent since an earlier night.
+func rentFrom(first Date, week Pence, nights Range) Pence {
+	if nights.Nights() <= 0 {
+		return 0
+	}
+	return Rent(week, int(nights.To-first)) - Rent(week, int(nights.From-first))
 }
 
 // AtRent is consecutive nights at one weekly rent.

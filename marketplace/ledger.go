@@ -35,7 +35,7 @@ type NightsFilter struct {
 	Unnamed   bool   // Stays: titles and guests may be empty, because decrypting names is slow
 }
 
-// NightsRow is one group of the ledger, not yet suppressed. Money is for nights slept.
+// NightsRow is one group of the ledger, not yet suppressed. Rent includes nights on which a room waited for a late guest.
 type NightsRow struct {
 	Month    Date // the first of the month
 	HostOrg  string
@@ -48,7 +48,7 @@ type NightsRow struct {
 	Rooms    int // different rooms behind the nights slept
 	Stays    int
 	Rent     Pence
-	Average  Pence // the same nights at the area average
+	Average  Pence // the nights slept at the area average
 	Saving   Pence // Average − Rent
 
 	PlannedPeople int // different people behind the nights planned
@@ -72,7 +72,7 @@ type Stay struct {
 	GuestOrg string
 	Area     string
 	Group    string
-	Slept    Range
+	Slept    Range // the past nights that rent is due for. To count nights, use [Stay.Occupied]
 	Planned  Range
 	Week     Pence
 	AvgWeek  Pence
@@ -94,7 +94,25 @@ type Stay struct {
 	Imported      *StayImported // set for a finished stay from a list, which has no Booking
 	SupplyUnknown bool          // it was imported, and neither its room nor its host is in Settle
 
+	EmptyUntil Date // see [EmptyUntil]
+
 	left []GuestLeft // of Persons, those who did not stay to the end
+	dues []Due       // when they land, if any may be late
+}
+
+// Occupied returns the past nights on which somebody slept in the room.
+func (s *Stay) Occupied() Range { return s.occupied(s.Slept) }
+
+func (s *Stay) occupied(nights Range) Range {
+	return some(Range{max(nights.From, s.EmptyUntil), nights.To})
+}
+
+// landsAfter reports whether one of several guests had not landed by the last of some nights.
+func (s *Stay) landsAfter(guest ID, nights Range) bool {
+	isLater := func(due Due) bool {
+		return due.Guest == guest && !due.ForWork && due.At > firstToLand(s.dues) && NightOf(due.At) >= nights.To
+	}
+	return slices.ContainsFunc(s.dues, isLater)
 }
 
 // SupplyNotRecorded is the code of stays whose kind of room is not known.
@@ -331,17 +349,20 @@ func (g *grouping) count(key groupKey, s *Stay, slept, planned Range) {
 	if slept.Nights() == 0 {
 		return
 	}
-	row.Nights += slept.Nights()
-	row.NotedLater += s.notedLater(slept, g.end)
 	rent, average := s.cost(slept)
 	row.Rent += rent
 	row.Average += average
 	row.Saving += average - rent
-	if s.SavingUnknown() {
-		row.NoAverage += slept.Nights()
-	}
 	if s.NotCapped {
 		row.addUncapped(s, slept)
+	}
+	if slept = s.occupied(slept); slept.Nights() == 0 {
+		return
+	}
+	row.Nights += slept.Nights()
+	row.NotedLater += s.notedLater(slept, g.end)
+	if s.SavingUnknown() {
+		row.NoAverage += slept.Nights()
 	}
 	if g.by == 0 {
 		g.used.add(s, slept)
@@ -429,7 +450,8 @@ func NotedLaterWords(n int, end Date) string {
 // interrupt it. Slept is [arrived, left), or runs to the booking's end if no departure is recorded; it never includes
 // tonight. A night counts if the calendar holds it, or if it was noted later and nobody else had the room. Planned is
 // the future nights of bookings that are accepted and not lapsed, confirmed or under way. The average is that of the
-// room's area in the cap version under which the rent was set. Two people in one room count as one night.
+// room's area in the cap version under which the rent was set. Two people in one room count as one night. Empty
+// nights are only known for a booking that has its guests' landings.
 func StaysOf(sys *System, r *Room, today Date) []Stay {
 	var stays []Stay
 	EachStay(sys, r, today, func(s *Stay) { stays = append(stays, *s) })
@@ -456,6 +478,9 @@ func EachStay(sys *System, r *Room, today Date, take func(*Stay)) {
 		if s.Group, s.left = b.StaffGroup(), b.GuestsLeft; len(s.left) > 0 {
 			s.Persons = slices.DeleteFunc(slices.Clone(s.Persons), b.neverStayed)
 			s.People = len(s.Persons)
+		}
+		if s.dues = b.Dues; len(s.dues) > 0 && !b.ArrivedOn.IsZero() {
+			s.EmptyUntil = EmptyUntil(b.Dates, b.ArrivedOn, s.dues)
 		}
 		s.AvgWeek, s.Late = sys.AverageUnder(b.Cap, b.Area, b.Included), b.Late
 		for _, was := range b.Earlier {

@@ -191,10 +191,10 @@ func OwnNights(nights Range, guest ID, left []GuestLeft) Range {
 	return some(nights)
 }
 
-// appendPresent adds the numbers of the stay's people, except those who had left before the nights.
+// appendPresent adds the numbers of the stay's people, except those who had left before the nights or landed after them.
 func (g *grouping) appendPresent(to []int32, s *Stay, nights Range) []int32 {
 	for i, person := range s.Persons {
-		if OwnNights(nights, person, s.left).Nights() > 0 {
+		if OwnNights(nights, person, s.left).Nights() > 0 && !s.landsAfter(person, nights) {
 			to = append(to, g.party[i])
 		}
 	}

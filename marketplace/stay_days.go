@@ -37,6 +37,17 @@ func DaysOf(b *BookingRow, guests []Due) StayDays {
 	return d
 }
 
+// EmptyUntil returns the first night that a late guest can sleep in a room, if its rent starts earlier. Otherwise it is zero.
+// Unlike MovesIn, it is the night before for someone who lands after midnight. arrived is zero if it has not been recorded.
+func EmptyUntil(booked Range, arrived Date, guests []Due) Date {
+	first, night := firstNightOf(booked, guests), NightOf(firstToLand(guests))
+	recordWins := !arrived.IsZero() && (arrived != first.On || first.AtDoor == first.On)
+	if recordWins || first.BeforeWork || night <= cmp.Or(arrived, booked.From) {
+		return 0
+	}
+	return night
+}
+
 // Arrival returns the recorded day of moving in, or zero. It replaces a label such as "Arrived" if that may be untrue.
 func (d StayDays) Arrival(label string) (string, Date) {
 	switch {
@@ -86,9 +97,9 @@ func (b *Booking) FirstToCome(names []string) (first []string) {
 	return first
 }
 
-// Expected returns the booked nights from the one on which rent starts, and their rent.
+// Expected returns the nights from the one on which rent starts until the guests left or are due to, and their rent.
 func (b *Booking) Expected() (Range, Pence) {
-	nights := Range{b.Days().Paid.From, b.Dates.To}
+	nights := b.Days().Paid
 	return nights, b.TotalIf(nights, b.Week, 0)
 }
 

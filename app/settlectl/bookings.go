@@ -161,7 +161,7 @@ type bookingDetailOut struct {
 	RTRNeeded  bool              `json:"right_to_rent_due"`
 	RentFrom   string            `json:"rent_from"`
 	MovesIn    string            `json:"moves_in,omitempty"`
-	Expected   marketplace.Pence `json:"expected_pence"` // Total, from that night
+	Expected   marketplace.Pence `json:"expected_pence"` // Total, from that night until any departure
 	Law        lawOut            `json:"law"`
 	Actions    []string          `json:"actions"`
 	Keeper     string            `json:"keeper,omitempty"`
@@ -225,7 +225,7 @@ func (c *bookingCmd) Run(e *env) error {
 		out.RentFrom, out.MovesIn = days.Paid.From.String(), known(!days.OnlyRent, days.MovesIn.String())
 		_, out.Expected = d.Fold.Expected()
 		out.Slept, out.SleptRent = d.Fold.SleptBy(marketplace.DateOf(e.time()))
-		slept := known(out.Slept > 0, plural.Count(out.Slept, "night", "nights")+", "+out.SleptRent.String())
+		slept := known(out.SleptRent > 0, plural.Count(out.Slept, "night", "nights")+", "+out.SleptRent.String())
 		out.clearanceOut, out.Awaited = clearanceOf(d.Clearance), awaitedIn(d)
 		out.Law, out.planOut = e.lawOf(d, room), planOutOf(&plan)
 		for _, a := range d.Actions {
@@ -265,6 +265,10 @@ func showBooking(p *paper, ref *assets.Reference, d *marketplace.BookingDetail, 
 	days := d.Fold.Days()
 	arrived, on := days.Arrival("Arrived")
 	_, total := d.Fold.Expected()
+	nights := "Nights"
+	if days.Paid.To != d.Dates.To {
+		nights = "Nights booked"
+	}
 	rentFrom := known(days.Paid.From != cmp.Or(on, d.WholeStay().From), days.Paid.From.Short())
 	lines(p, "Booking", d.Booking.String(), "Status", d.Status(), "Warning", d.Clearance.Warning(),
 		"Problem", d.Problem(), "Deadline", deadline, "Next step", waiting, "Waiting", awaitedIn(d),
@@ -273,7 +277,7 @@ func showBooking(p *paper, ref *assets.Reference, d *marketplace.BookingDetail, 
 		"Needs", strings.Join(d.Needs.Labels(), ", "), "Guest's organisation", ref.OrganisationName(d.GuestOrg),
 		"Moved to", strings.Join(moved, ", "),
 		"Requested by", d.LeadName, "Host", d.HostName, "Host's organisation", ref.OrganisationName(d.HostOrg),
-		"Nights", fmt.Sprintf("%s (%d)", d.WholeStay(), d.WholeStay().Nights()), "Rent", fmt.Sprintf("%s, %s in total", d.Fold.Rents(), total),
+		nights, fmt.Sprintf("%s (%d)", d.WholeStay(), d.WholeStay().Nights()), "Rent", fmt.Sprintf("%s, %s in total", d.Fold.Rents(), total),
 		"Rent counts from", rentFrom, "Nights and rent so far", slept,
 		arrived, on.Short(), "Left", d.LeftOn.Short(), "Address", d.Address, "Phone", d.Phone, "How to get in", d.DoorNotes, "Note", d.Note)
 }

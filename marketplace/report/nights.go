@@ -97,6 +97,9 @@ func traceable(r marketplace.NightsRow) Count {
 	if r.Rooms < 2 {
 		c.People = min(c.People, 1)
 	}
+	if r.Rent != 0 { // a room that waited for a late guest has rent before it has nights
+		c.People = max(c.People, 1)
+	}
 	return c
 }
 
@@ -176,9 +179,8 @@ func Nights(l Ledger) Report {
 	r.Notes = []string{
 		"“Nights slept” are nights that guests have stayed, up to the date of this report. " +
 			"“Nights planned” are future nights that have been agreed. " +
-			"If several people share a room, each night is counted once. " +
-			"Nights slept and the saving include any nights when a room was kept for a late guest.",
-		"The saving is the area’s average rent for a room minus the agreed rent, for the nights that guests have stayed. " +
+			"If several people share a room, each night is counted once.",
+		"The saving is the area’s average rent for the nights that guests have stayed, minus all the agreed rent. " +
 			"The average comes from the rent cap that applied when the rent was set. " +
 			"If the rent includes bills or meals, the rent cap’s extra amounts for these are added to the average. " +
 			"No saving is counted for an imported stay if Settle has no average for its place and time.",

@@ -64,9 +64,10 @@ func (a *asking) unrecordedNights(ctx context.Context, f marketplace.NightsFilte
 // arrivalOverdue is [marketplace.Booking.ArrivalOverdue] for a booking b. Its argument is today.
 const arrivalOverdue = "b.state = {booking: confirmed} AND b.starts < ?"
 
-// eachOverdueStay gives the past nights of bookings whose arrival is overdue, as if they were slept. It reuses Persons.
+// eachOverdueStay gives the past nights of bookings whose arrival is overdue, as if they were slept since the landing.
+// It reuses Persons.
 func (a *asking) eachOverdueStay(ctx context.Context, since marketplace.Date, take func(marketplace.Stay)) error {
-	landings, err := a.lateLandings(ctx)
+	dues, err := a.lateDues(ctx, arrivalOverdue, a.today)
 	if err != nil {
 		return err
 	}
@@ -82,7 +83,7 @@ func (a *asking) eachOverdueStay(ctx context.Context, since marketplace.Date, ta
 			}
 			if next.Booking != stay.Booking {
 				take(stay) // the first has no nights
-				first := marketplace.ProbableFirstNight(next.Slept, landings[next.Booking])
+				first := max(next.Slept.From, marketplace.EmptyUntil(next.Slept, 0, dues[next.Booking]))
 				next.Slept = marketplace.Range{From: min(first, a.today), To: min(next.Slept.To, a.today)}
 				next.Persons = stay.Persons[:0]
 				stay = next

@@ -80,7 +80,7 @@ func (a *asking) nightsThisMonth(ctx context.Context) (int, error) {
 	month := marketplace.Range{From: marketplace.NewDate(y, m, 1), To: marketplace.NewDate(y, m+1, 1)}
 	nights := 0
 	err := a.eachStay(ctx, stayScope{since: month.From, held: true}, func(s *marketplace.Stay) {
-		nights += max(0, s.Slept.Clip(month).Nights())
+		nights += max(0, s.Occupied().Clip(month).Nights())
 	})
 	return nights, err
 }

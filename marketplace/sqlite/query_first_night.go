@@ -128,6 +128,31 @@ func (a *asking) lateDues(ctx context.Context, condition string, args ...any) (m
 	return a.dues(ctx, late...)
 }
 
+// lateStays is the last answer of duesOfLateStays. Finding it takes as long as adding up the nights, which a report does often.
+type lateStays struct {
+	revision int64
+	since    marketplace.Date
+	dues     map[marketplace.ID][]marketplace.Due
+}
+
+// duesOfLateStays is dues for the stays that have begun, and had a guest who may have landed during them, since a day.
+func (a *asking) duesOfLateStays(ctx context.Context, since marketplace.Date) (map[marketplace.ID][]marketplace.Due, error) {
+	if known := a.s.lateStays.Load(); a.mask == nil && known != nil && known.revision == a.revision && known.since <= since {
+		return known.dues, nil
+	}
+	late, err := a.ids(ctx, `SELECT DISTINCT b.id FROM arrival v CROSS JOIN booking_person p ON p.arrival = v.id
+		CROSS JOIN booking b ON b.booking = p.booking
+		WHERE v.at >= ? * 86400 AND b.arrived_on > 0 AND v.at / 86400 <= b.ends AND `+mayLandAfterFirstNight, since)
+	if err != nil {
+		return nil, err
+	}
+	dues, err := a.dues(ctx, late...)
+	if _, writing := a.querier.(*tx); err == nil && a.mask == nil && !writing {
+		a.s.lateStays.Store(&lateStays{a.revision, since, dues})
+	}
+	return dues, err
+}
+
 // fillMovesIn keeps a list from expecting a guest before she lands. It takes the rows' numbers too.
 func (a *asking) fillMovesIn(ctx context.Context, rows []marketplace.BookingRow, numbers []int64) error {
 	if !slices.ContainsFunc(rows, func(r marketplace.BookingRow) bool { return r.State == marketplace.StateConfirmed }) {

@@ -223,7 +223,7 @@ func (a *asking) eachStay(ctx context.Context, scope stayScope, take func(*marke
 	if err != nil {
 		return err
 	}
-	condition, args := "", []any{}
+	condition, args, landedSince := "", []any{}, marketplace.MinDate
 	if scope.host != nil {
 		condition, args = staysHostedBy, []any{*scope.host}
 		if imported, err = a.onlyHostedBy(ctx, *scope.host, imported); err != nil {
@@ -231,6 +231,7 @@ func (a *asking) eachStay(ctx context.Context, scope stayScope, take func(*marke
 		}
 	} else if scope.held {
 		condition, args = " WHERE y.held_to > ? AND y.held_from <= ?", []any{scope.since, a.today}
+		landedSince = scope.since // an earlier landing leaves none of these nights empty
 	}
 	for i := range imported {
 		if err := a.setAsideUncapped(ctx, &imported[i]); err != nil {
@@ -243,7 +244,16 @@ func (a *asking) eachStay(ctx context.Context, scope stayScope, take func(*marke
 			take(s)
 		}
 	}
-	return a.eachBookedRoom(ctx, condition, args, func(r *marketplace.Room) { marketplace.EachStay(a.sys, r, a.today, takeShown) })
+	dues, err := a.duesOfLateStays(ctx, landedSince)
+	if err != nil {
+		return err
+	}
+	return a.eachBookedRoom(ctx, condition, args, func(r *marketplace.Room) {
+		for _, b := range r.Bookings {
+			b.Dues = dues[b.ID]
+		}
+		marketplace.EachStay(a.sys, r, a.today, takeShown)
+	})
 }
 
 // fillFromListings gives imported stays the supply and host of their rooms, where those are listed.

@@ -80,6 +80,7 @@ type Store struct {
 	rentChanges cache[rentChangesKey, keptRentChanges]
 	guestNights cache[string, keptNights] // by organisation
 	imported    atomic.Pointer[keptStays]
+	lateStays   atomic.Pointer[lateStays]
 	removals    atomic.Pointer[knownRemovals]
 	rechecks    atomic.Pointer[sharedRechecks]
 	safety      atomic.Pointer[safetyCache]

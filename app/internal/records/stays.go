@@ -108,6 +108,7 @@ func (x *export) addBooking(table *sheet, s *marketplace.Stay, r *marketplace.Ro
 			x.booked[id] = true
 		}
 	}
+	var emptyRent marketplace.Pence // the row of the guest's first night has it
 	for _, part := range s.ByRent(nights) {
 		for rest := part.Nights; rest.Nights() > 0; {
 			f := marketplace.StayImported{Nights: rest, Week: part.Week, Outcode: r.Facts.Outcode, Area: s.Area, Included: b.Included}
@@ -116,12 +117,26 @@ func (x *export) addBooking(table *sheet, s *marketplace.Stay, r *marketplace.Ro
 					f.People, f.Nights.To = append(f.People, id), min(f.Nights.To, own.To)
 				}
 			}
-			x.addStay(table, s, f, names)
+			emptyRent = x.addOccupied(table, s, f, emptyRent, names)
 			if rest.From = f.Nights.To; f.Nights.To <= x.Today && !slices.Contains(x.Notes, paymentsStay) {
 				x.Notes = append(x.Notes, paymentsStay)
 			}
 		}
 	}
+}
+
+// addOccupied leaves empty nights out of a finished row, but keeps their rent. It returns any rent that no row has yet.
+func (x *export) addOccupied(
+	table *sheet, s *marketplace.Stay, f marketplace.StayImported, emptyRent marketplace.Pence, names map[marketplace.ID]string,
+) marketplace.Pence {
+	if f.Nights.To <= x.Today && f.Nights.From <= s.EmptyUntil {
+		f.Total, f.Nights.From = emptyRent+marketplace.Rent(f.Week, f.Nights.Nights()), s.EmptyUntil
+	}
+	if f.Nights.Nights() <= 0 {
+		return f.Total
+	}
+	x.addStay(table, s, f, names)
+	return 0
 }
 
 const paymentsStay = "The other system will not show rent owed for finished stays, or count them towards the nights that your trust pays for. " +

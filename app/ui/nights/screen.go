@@ -251,12 +251,11 @@ func (s *screen) Help() []ui.HelpSection {
 	everyone := []ui.HelpSection{
 		{Heading: "How nights are counted", Body: "Nights are counted from the day a guest arrives until the day they " +
 			"leave, using the dates recorded in Settle. If 2 people share a room for a night, this counts as 1 night. " +
-			"Nights and savings include any nights when a room was kept for a late guest. " +
 			"Future nights are not included in the total. If they have been agreed, they are shown separately as planned nights. " +
 			"Past nights of a confirmed booking are shown as “not recorded yet” until someone records that the guest arrived."},
 		{Heading: "How help is counted", Body: report.HelpCounted},
 		{Heading: "How savings are calculated", Body: "The saving is the area’s average rent for a room in a shared home, " +
-			"minus the agreed rent. It does not include planned nights, or imported stays for which Settle has no average. " +
+			"minus all the agreed rent. It does not include planned nights, or imported stays for which Settle has no average. " +
 			"If the rent includes bills or meals, Settle increases the average by the amount that the rent cap allows for " +
 			"them. Each stay keeps the average from the day its rent was set. University and trust rooms above the cap are left out."},
 		{Heading: "Exports", Body: "Small numbers are hidden in exports. Figures that cover fewer than 8 people, or only " +

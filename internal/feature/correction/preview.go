@@ -101,7 +101,7 @@ func preview(v marketplace.View, c marketplace.CorrectBooking, pay payment.Stay,
 	if c.Week != 0 && c.Week != r.Week {
 		p.note("The room’s listing still shows " + r.Week.Week() + ".")
 	}
-	if slept, _ := b.SleptBy(now.Date()); byLead && slept > 0 {
+	if _, rent := b.SleptBy(now.Date()); byLead && rent > 0 {
 		err = p.noteRepayments(v, r, c, pay.Corrected(after, p.After.dates, drafts))
 	}
 	return p, err

@@ -22,8 +22,8 @@ func BlockEnds(fixed []Date, stays []Stay, enough int, today Date) []Date {
 
 func earliestNight(stays []Stay, latest Date) Date {
 	for i := range stays {
-		if stays[i].Slept.Nights() > 0 {
-			latest = min(latest, stays[i].Slept.From)
+		if stays[i].Occupied().Nights() > 0 {
+			latest = min(latest, stays[i].Occupied().From)
 		}
 	}
 	return latest
@@ -56,7 +56,7 @@ func guestsKnownIn(stays []Stay, period Range) int {
 	guests := map[ID]bool{}
 	for i := range stays {
 		s := &stays[i]
-		nights := some(s.Slept.Clip(period))
+		nights := some(s.Occupied().Clip(period))
 		importedLater := s.Imported != nil && s.NotedOn >= period.To
 		if importedLater || nights.Nights() <= s.notedLater(nights, period.To) {
 			continue

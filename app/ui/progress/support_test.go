@@ -59,7 +59,7 @@ func TestAPilotOfTenAsEachRoleSeesIt(t *testing.T) {
 	submit(d)
 	paper, err := os.ReadFile(d.Pick)
 	expect.NoError(t, err)
-	for _, want := range []string{"1 January 2027 to 31 March 2027", "is low at", "fewer than 8 are recorded as having left"} {
+	for _, want := range []string{"1 January 2027 to 31 March 2027", "so it could be low", "fewer than 8 are recorded as having left"} {
 		expect.Contains(t, string(paper), want)
 	}
 	uitest.Press(t, d, "View 7 people")

@@ -127,6 +127,13 @@ type OfferRow struct {
 	Mine      bool
 }
 
+// HideContacts does as [Offer.Words] does, except for those who may change the offer. It may be their only note of a number.
+func (r *OfferRow) HideContacts() {
+	if !r.Mine {
+		r.Title, r.Note = reach.Hide(r.Title), reach.Hide(r.Note)
+	}
+}
+
 // OfferDetail is an offer's page.
 type OfferDetail struct {
 	OfferRow

@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"strings"
 
-	"settle.example/settle/internal/reach"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/visibility"
 )
@@ -157,9 +156,7 @@ func (a *asking) offers(ctx context.Context, w where, on marketplace.Date, limit
 		r := &rows[i]
 		offer := marketplace.Offer{Facts: r.Facts}
 		r.Mine = !a.me.Person.IsZero() && offer.MayChange(a.sys, a.me, a.today)
-		if !r.Mine { // see [marketplace.Offer.Words]
-			r.Title, r.Note = reach.Hide(r.Title), reach.Hide(r.Note)
-		}
+		r.HideContacts()
 		if r.Volunteer, err = a.person(ctx, r.Facts.Volunteer); err != nil {
 			return nil, err
 		}

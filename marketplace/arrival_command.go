@@ -1,6 +1,7 @@
 package marketplace
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -135,7 +136,7 @@ func arrivalDraft(v View, facts ArrivalFacts, alias string, p Personal, before A
 		return facts, none, err
 	}
 	fields, err := p.fields()
-	if err != nil {
+	if err := cmp.Or(err, p.checkNumbers(PersonalOf(opened))); err != nil {
 		return facts, none, err
 	}
 	facts = facts.seal(fields, before, opened)

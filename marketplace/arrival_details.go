@@ -1,6 +1,7 @@
 package marketplace
 
 import (
+	"cmp"
 	"regexp"
 	"strings"
 
@@ -43,6 +44,21 @@ func RemoveTaxi(arrival ID) Command {
 func (p *Personal) SetPickup(from Personal) {
 	p.Taxi, p.TaxiPhone, p.TaxiFare = from.Taxi, from.TaxiPhone, from.TaxiFare
 	p.MetBy, p.MetByPhone = from.MetBy, from.MetByPhone
+}
+
+// WithoutMistyped returns the details without any number that cannot be right.
+func (p Personal) WithoutMistyped() Personal {
+	p.Phone = written.WithoutMistypedAbroad(p.Phone)
+	p.TaxiPhone, p.MetByPhone = written.WithoutMistyped(p.TaxiPhone), written.WithoutMistyped(p.MetByPhone)
+	return p
+}
+
+func (p Personal) checkNumbers(saved Personal) error {
+	if written.WithoutMistypedAbroad(p.Phone) == p.Phone {
+		saved.Phone = p.Phone
+	}
+	return cmp.Or(CheckNumbers("phone", p.Phone, saved.Phone), CheckNumbers("taxi_phone", p.TaxiPhone, saved.TaxiPhone),
+		CheckNumbers("met_by_phone", p.MetByPhone, saved.MetByPhone))
 }
 
 // MetByNobody is the MetBy of someone who makes their own way from the airport.

@@ -26,7 +26,7 @@ func (t twin) mergedWith(gone twin, ref *assets.Reference, choices *differ.Choic
 	facts.Org, facts.At, facts.Airport = t.Facts.Org, landing.at, landing.airport
 	choices.Drop("Trust", ref.OrganisationName(t.Facts.Org), ref.OrganisationName(gone.Facts.Org))
 
-	p := last.personal.mergedWith(first.personal, choices)
+	p := last.personal.WithoutMistyped().mergedWith(first.personal.WithoutMistyped(), choices)
 	p.Given, p.Family, p.Flight, p.Terminal = name.Given, name.Family, landing.flight, landing.terminal
 	if otherName != "" {
 		p.Note = notelines.Add(p.Note, "Also recorded as: "+otherName)

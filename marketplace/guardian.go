@@ -5,6 +5,8 @@ import (
 	"crypto/sha256"
 	"slices"
 	"strings"
+
+	"settle.example/settle/marketplace/written"
 )
 
 // Guardian is what all staff may know about a present or former Freedom to Speak Up guardian of one organisation.
@@ -77,6 +79,7 @@ func (g *Guardian) applyStatement(sys *System, s Statement, f *GuardianNamed) {
 	// A registrar must not be able to redirect calls that a guardian has asked to receive.
 	if _, author := sys.StandingOf(s.Ref); author.Person == g.Person || !g.OwnDetails {
 		g.Phone, g.Hours, _ = strings.Cut(s.Text, "\n")
+		g.Phone = written.WithoutMistyped(g.Phone)
 		g.Deputy, g.OwnDetails = f.Deputy, author.Person == g.Person
 	}
 	if f.Key == [32]byte{} {
@@ -110,7 +113,7 @@ type NameGuardian struct {
 func (c NameGuardian) Decide(v View) ([]Draft, error) {
 	phone, badPhone := needed("phone number", c.Phone, MaxName)
 	hours, badHours := tidy("description of the hours", c.Hours, MaxName)
-	if err := cmp.Or(badPhone, badHours); err != nil {
+	if err := cmp.Or(badPhone, badHours, CheckNumbers("phone", c.Phone, "")); err != nil {
 		return nil, err
 	}
 	return statementDraft(&c.GuardianNamed, phone+"\n"+hours), nil

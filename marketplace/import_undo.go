@@ -225,7 +225,7 @@ func (u *undoing) arrival(v PastView) ([]Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	personal := PersonalOf(opened)
+	personal := PersonalOf(opened).WithoutMistyped()
 	drafts, err := ChangeArrival{Arrival: u.id, Facts: was.Facts.Unsealed(opened), Alias: text[FieldAlias], Personal: &personal}.Decide(v)
 	if err != nil || !was.Closed {
 		return drafts, err

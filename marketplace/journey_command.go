@@ -89,10 +89,11 @@ func (c NameTeam) Decide(v View) ([]Draft, error) {
 		return nil, Errorf(Invalid, "Enter the person’s name as well as their contact details.").On(c.Role.String())
 	}
 	unsaid := c.Role == TeamLead && a.journey.team[TeamLead].ref.IsZero()
-	if was, err := a.journey.readMember(v.Opened, c.Role); err != nil || was == next && !unsaid {
+	was, err := a.journey.readMember(v.Opened, c.Role)
+	if err != nil || was == next && !unsaid {
 		return nil, err
 	}
-	if err := RefuseStopped(v, c.Person, c.Role.String()); err != nil {
+	if err := cmp.Or(RefuseStopped(v, c.Person, c.Role.String()), CheckNumbers("contact", next.Contact, was.Contact)); err != nil {
 		return nil, err
 	}
 	return a.sealAnew(v, &TeamNamed{Arrival: a.ID, Role: c.Role, Person: c.Person, Sealed: len(fields) > 0}, fields)

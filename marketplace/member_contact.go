@@ -220,6 +220,9 @@ func (c SetContact) Decide(v View) ([]Draft, error) {
 			"Ask them to change it in their contact details. While they have no computer, you can still record their answers.").
 			On("leads_answer")
 	}
+	if err := CheckNumbers("phone", *cmp.Or(c.Phone, &was.Phone), was.Phone); err != nil {
+		return nil, err
+	}
 	if own && was.PhoneBeforeLead {
 		was.Phone = "" // so that the same number is saved again, as a lead's
 	}

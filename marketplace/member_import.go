@@ -1,8 +1,11 @@
 package marketplace
 
 import (
+	"cmp"
 	"slices"
 	"strings"
+
+	"settle.example/settle/marketplace/written"
 )
 
 // ImportedRoles are the roles that a list may give. Any other is given to one person at a time.
@@ -45,7 +48,7 @@ func (c ImportPerson) Decide(v View) ([]Draft, error) {
 	if err == nil {
 		_, err = statementsFor(dryRun{v}, &MemberContact{Org: c.Org})
 	}
-	if err != nil {
+	if err := cmp.Or(err, CheckNumbers("phone", c.Phone, "")); err != nil {
 		return nil, err
 	}
 	details, err := contact.drafts(c.Org, ContactDetails{Person: PersonOf(v.Next(0))})
@@ -202,6 +205,6 @@ func (c TakeBack) restoreMember(v View, p *Person, first *Entry) (drafts []Draft
 	if err != nil {
 		return nil, err
 	}
-	details, err := SetContact{Person: p.ID, Email: &was.Email, Phone: &was.Phone}.Decide(v)
+	details, err := SetContact{Person: p.ID, Email: &was.Email, Phone: new(written.WithoutMistyped(was.Phone))}.Decide(v)
 	return append(drafts, details...), err
 }

@@ -4,6 +4,8 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	"settle.example/settle/marketplace/written"
 )
 
 // A new volunteer has no room to keep their details. So each of their offers waits in a [HostAwaited], with its own seal.
@@ -115,7 +117,7 @@ func (c AddAwaitedVolunteer) Decide(v View) ([]Draft, error) {
 			"Find or add them on the People page, then discard this offer. "+
 			"Ask the lead to paste the email again, unless the same offer is already listed.")
 	}
-	drafts, err := ImportPerson{Name: w.Name, Org: w.org, Roles: RoleVolunteer, Email: w.Email, Phone: w.phone}.Decide(v)
+	drafts, err := ImportPerson{Name: w.Name, Org: w.org, Roles: RoleVolunteer, Email: w.Email, Phone: written.WithoutMistyped(w.phone)}.Decide(v)
 	if err != nil {
 		return nil, err
 	}

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"settle.example/settle/marketplace/written"
 )
 
 // What a newcomer can ask Settle to take into account when it suggests volunteers.
@@ -78,7 +80,8 @@ func ReadPairingDetails(open func(Ref) (map[Field]string, error), refs []Ref) (d
 		maps.Copy(all, fields)
 	}
 	text := func(f Field) string { return strings.TrimSpace(all[f]) }
-	d = PairingDetails{Party: 1, ContactBy: text(FieldContactBy), VolunteerPhone: text(fieldVolunteerPhone), flight: all[FieldFlight]}
+	d = PairingDetails{Party: 1, ContactBy: text(FieldContactBy), flight: all[FieldFlight]}
+	d.VolunteerPhone = written.WithoutMistyped(text(fieldVolunteerPhone))
 	if n, err := strconv.Atoi(text(fieldParty)); err == nil && n > 1 && n <= maxCapacity {
 		d.Party = n
 	}
@@ -183,7 +186,8 @@ func usualPhone(v View, pairing ID) (string, error) {
 
 func fitsPack(phone string) bool {
 	digits := strings.NewReplacer(" ", "", "-", "", "(", "", ")", "", ".", "").Replace(strings.TrimPrefix(phone, "+"))
-	return len(phone) <= noteWidth && len(digits) >= 10 && len(digits) <= 15 && strings.Trim(digits, "0123456789") == ""
+	return len(phone) <= noteWidth && len(digits) >= 10 && len(digits) <= 15 && strings.Trim(digits, "0123456789") == "" &&
+		written.WithoutMistyped(phone) == phone
 }
 
 // GivePhone records the volunteer's number for the guest's pack. Only the volunteer and the guest's leads can read it.
@@ -200,7 +204,7 @@ func (c GivePhone) Decide(v View) ([]Draft, error) {
 	}
 	phone := strings.Join(strings.Fields(c.Phone), " ")
 	if phone != "" && !fitsPack(phone) {
-		return nil, Errorf(Invalid, "Enter a phone number, like 07700 900123.").On("phone")
+		return nil, Errorf(Invalid, "Enter a whole phone number, like 07700 900123.").On("phone")
 	}
 	if was, err := ReadPairingDetails(v.Opened, p.DetailsIn()); err != nil || was.VolunteerPhone == phone {
 		return nil, err

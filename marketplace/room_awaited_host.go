@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"settle.example/settle/marketplace/internal/storeparts"
+	"settle.example/settle/marketplace/written"
 )
 
 // A lead cannot add members. So the room of an emailed offer keeps its host's details, sealed with its own, and a
@@ -84,7 +85,7 @@ func (c AddAwaitedHost) Decide(v View) ([]Draft, error) {
 	}
 	b := newBatchView(v)
 	if person.IsZero() {
-		add := ImportPerson{Name: host.HostName, Org: r.Facts.HostOrg, Roles: RoleHost, Email: host.Email, Phone: host.Phone}
+		add := ImportPerson{Name: host.HostName, Org: r.Facts.HostOrg, Roles: RoleHost, Email: host.Email, Phone: written.WithoutMistyped(host.Phone)}
 		if asked.Volunteers {
 			add.Roles |= RoleVolunteer
 		}

@@ -61,7 +61,7 @@ func (c ListRoom) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	contact, err := c.Contact.fields()
-	if err != nil {
+	if err := cmp.Or(err, CheckNumbers("phone", c.Contact.Phone, "")); err != nil {
 		return nil, err
 	}
 	safety, err := c.Safety.fields(today)
@@ -246,7 +246,8 @@ func (c ChangeRoom) change(v View, r *Room, standing map[Field]string) ([]Draft,
 	text[FieldTitle] = retitled(text[FieldTitle], r.Facts.Bathroom, facts.Bathroom)
 	var contact, safety map[Field]string
 	if c.Contact != nil {
-		if contact, err = c.Contact.fields(); err != nil {
+		contact, err = c.Contact.fields()
+		if err := cmp.Or(err, r.checkNumber(v, contact[FieldPhone])); err != nil {
 			return nil, err
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"settle.example/settle/internal/commute"
 	"settle.example/settle/internal/differ"
 	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace/written"
 )
 
 // TakeDetails drafts the change that gives a room the details of another listing for the same bed. If the room cannot
@@ -103,7 +104,7 @@ func (c *ChangeRoom) takeSealed(v View, r, other *Room, choices *differ.Choices)
 	theirs, otherErr := other.Opened(v.Opened)
 	was := RoomContact{Phone: own[FieldPhone], Email: own[FieldEmail], DoorNotes: own[FieldDoorNotes]}
 	c.Contact = RoomContact{
-		Phone:     choices.Text("Phone", was.Phone, theirs[FieldPhone]),
+		Phone:     choices.Text("Phone", was.Phone, written.WithoutMistyped(theirs[FieldPhone])),
 		Email:     choices.Text("Email", was.Email, theirs[FieldEmail]),
 		DoorNotes: choices.Text("How to get in", was.DoorNotes, theirs[FieldDoorNotes]),
 	}.Changed(was)

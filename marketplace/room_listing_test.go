@@ -38,7 +38,7 @@ func TestListRoom(t *testing.T) {
 		by           *markettest.Device
 		phone, vouch string
 	}{
-		"the host reads all":               {host, "01483 555 0100", "Ward manager"},
+		"the host reads all":               {host, "01632 960100", "Ward manager"},
 		"a lead elsewhere reads nothing":   {lead, "", ""},
 		"a coordinator reads class C only": {w.Founder, "", "Ward manager"},
 	} {
@@ -279,7 +279,7 @@ func TestChangeRoom(t *testing.T) {
 	if got := host.Do(marketplace.ChangeRoom{Room: id, Facts: facts}); len(got.Refs) != 0 {
 		t.Errorf("the same again writes %d entries", len(got.Refs))
 	}
-	phone, none := "01483 555 0199", ""
+	phone, none := "01632 960199", ""
 	facts.MinNights, facts.Host, facts.HostOrg = 7, marketplace.ID{9}, "RA2"
 	host.Do(marketplace.ChangeRoom{Room: id, Facts: facts, Contact: &marketplace.ContactChange{Phone: &phone}})
 	r := w.Room(id)
@@ -287,7 +287,7 @@ func TestChangeRoom(t *testing.T) {
 	expect.Equal(t, r.Facts.Host, host.Person)
 	expect.Equal(t, r.Facts.HostOrg, "RXX")
 	fields, _ := r.Opened(host.View().Opened)
-	if fields[marketplace.FieldPhone] != "01483 555 0199" || fields[marketplace.FieldDoorNotes] != "The blue door" ||
+	if fields[marketplace.FieldPhone] != "01632 960199" || fields[marketplace.FieldDoorNotes] != "The blue door" ||
 		fields[marketplace.FieldEmail] != "host@example.org" || fields[marketplace.FieldVouchedBy] != "Ward manager" {
 		t.Errorf("its private part says %v", fields)
 	}

@@ -1,6 +1,7 @@
 package marketplace
 
 import (
+	"cmp"
 	"maps"
 
 	"settle.example/settle/internal/household"
@@ -104,6 +105,15 @@ func (c ContactChange) fields() (map[Field]string, error) {
 		fields[x.field] = text
 	}
 	return fields, nil
+}
+
+// checkNumber only decrypts the room's number if it needs to.
+func (r *Room) checkNumber(v View, phone string) error {
+	if CheckNumbers("phone", phone, "") == nil {
+		return nil
+	}
+	saved, err := r.Opened(v.Opened)
+	return cmp.Or(err, CheckNumbers("phone", phone, saved[FieldPhone]))
 }
 
 // RoomSafety is who vouches for the host and when the safety items were last checked: class C.

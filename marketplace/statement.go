@@ -157,6 +157,9 @@ func (c SetWords) Decide(v View) ([]Draft, error) {
 		}
 	}
 	words := WordsOf(v.System(), all, c.Org, today)
+	if err := CheckNumbers("paragraph", text, words.Current(c.Org, c.Topic, fact.Language).Text); err != nil {
+		return nil, err
+	}
 	// Saving an unchanged translation confirms it against newer English.
 	if words.Current(c.Org, c.Topic, fact.Language).Text == text && (text == "" || len(words.For(c.Org, c.Topic, fact.Language)) == 1) {
 		return nil, nil

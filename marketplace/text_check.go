@@ -1,9 +1,12 @@
 package marketplace
 
 import (
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"settle.example/settle/marketplace/written"
 )
 
 // tidy trims a field's input and checks that it is valid text within the length limit. Only prose may contain line
@@ -31,6 +34,17 @@ func needed(field, s string, maxLen int) (string, error) {
 		return "", Errorf(Invalid, "Enter the %s.", fieldWords(field)).On(field)
 	}
 	return s, err
+}
+
+// CheckNumbers refuses a text with a mistyped UK phone number. One that is already in saved cannot hold up another change.
+func CheckNumbers(field, text, saved string) error {
+	for _, number := range written.MistypedNumbers(text) {
+		if !slices.Contains(written.MistypedNumbers(saved), number) {
+			return Errorf(Invalid, "Check the phone number “%s”. Enter 11 digits, like 07700 900123. "+
+				"For another country, start with its code, like +234.", clip(number)).On(field)
+		}
+	}
+	return nil
 }
 
 // fieldText is one field of a command and where its text goes.

@@ -59,6 +59,9 @@ func (c Save) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	if err := c.Item.validate(); err != nil && (!c.Item.Removed || c.Was.ID.IsZero() || c.Item.Details != c.Was.Details) {
 		return nil, err // removal is always possible, even of what a newer version wrote
 	}
+	if err := marketplace.CheckNumbers("phone", c.Item.Phone, c.Was.Phone); err != nil {
+		return nil, err
+	}
 	switch {
 	case c.duplicate:
 		return nil, invalid("name", "“%s” is already in the directory. Edit that entry, or use a different name.", c.Item.Name)

@@ -6,6 +6,7 @@ import (
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/leaverrows"
+	"settle.example/settle/marketplace/written"
 )
 
 // Duties returns the entries by which this computer hands over whatever still names some people who have left. That
@@ -53,12 +54,12 @@ func (d *desk) arrivalsDue(person marketplace.ID, x departure) (due []marketplac
 			continue
 		}
 		if a.Lead == person && d.canLead(x.Successor, a.Org) {
-			due = append(due, nameSuccessor{Arrival: a.ID, Role: marketplace.TeamLead, Person: x.Successor, Contact: d.phoneForPacks(x)})
+			due = append(due, nameSuccessor{Arrival: a.ID, Role: marketplace.TeamLead, Person: x.Successor, Contact: written.WithoutMistyped(d.phoneForPacks(x))})
 		}
 		// A lead's computer must not make a coordinator's choice of themselves look like the lead's own.
 		disguised := x.Successor == d.chooser(x) && d.me.Person != x.Successor && !d.sys.IsLeadAt(d.actor(x.Successor), a.Org, d.today)
 		if a.Pastoral == person && d.canSupport(x.Successor, d.chooser(x), a.Org) && !disguised {
-			due = append(due, nameSuccessor{Arrival: a.ID, Role: marketplace.TeamPastoral, Person: x.Successor, Contact: d.phoneForPacks(x)})
+			due = append(due, nameSuccessor{Arrival: a.ID, Role: marketplace.TeamPastoral, Person: x.Successor, Contact: written.WithoutMistyped(d.phoneForPacks(x))})
 		}
 	}
 	return due

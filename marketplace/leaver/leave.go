@@ -190,7 +190,7 @@ func (d *desk) checkSuccessor(w *work, c Leave) error {
 	case c.Phone != "" && !phoneNumber.MatchString(c.Phone):
 		return marketplace.Errorf(marketplace.Invalid, "Enter a phone number of up to 40 characters, like 01632 960001.").On("phone")
 	}
-	return nil
+	return marketplace.CheckNumbers("phone", c.Phone, "")
 }
 
 // canTakeOver reports whether a successor could do at least some of the work. A coordinator may have had arrivals at

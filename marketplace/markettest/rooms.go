@@ -15,7 +15,7 @@ func (d *Device) Room(edit ...func(*marketplace.ListRoom)) marketplace.ID {
 			Household: marketplace.Household{Adults: 2, Languages: []string{"en", "cy"}}, Guards: marketplace.Furnished,
 		},
 		Words:   marketplace.RoomWords{Title: "Quiet double room near the hospital", Description: "At the back of the house.", HouseRules: "No smoking."},
-		Contact: marketplace.RoomContact{Phone: "01483 555 0100", Email: "host@example.org", DoorNotes: "The blue door"},
+		Contact: marketplace.RoomContact{Phone: "01632 960100", Email: "host@example.org", DoorNotes: "The blue door"},
 		Safety: marketplace.RoomSafety{
 			VouchedBy: "Ward manager", Gas: today - 60, SmokeAlarm: today - 5, COAlarm: today - 5, Electrical: today - 400,
 		},

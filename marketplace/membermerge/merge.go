@@ -15,6 +15,7 @@ import (
 	"settle.example/settle/internal/differ"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/written"
 )
 
 // Merge makes Duplicate part of Keep. A lead at their organisation or a coordinator may do it.
@@ -204,7 +205,7 @@ func (c Merge) mergedContact(v marketplace.View) ([]marketplace.Command, error) 
 	set := marketplace.SetContact{
 		Person: c.Keep,
 		Email:  pick("Email", own.Email, other.Email, own.EmailIn, joined),
-		Phone:  pick("Phone", own.Phone, other.Phone, own.PhoneIn, joined || isLead),
+		Phone:  pick("Phone", own.Phone, written.WithoutMistyped(other.Phone), own.PhoneIn, joined || isLead),
 	}
 	if joined {
 		return nil, err

@@ -6,6 +6,7 @@ import (
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/written"
 )
 
 // Undo makes a merged record a member of its own again, with the rooms, contact details and checks that it had. What was
@@ -109,7 +110,7 @@ func (c Undo) copiedContact(v marketplace.View, kept marketplace.ID, since marke
 		set.Email = &email
 	}
 	if own.Phone != "" && own.Phone == other.Phone && isNew(own.PhoneIn) {
-		set.Phone = &phone
+		set.Phone = new(written.WithoutMistyped(phone))
 	}
 	return set, errors.Join(err, ownErr, otherErr, earlierErr)
 }

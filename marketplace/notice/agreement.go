@@ -15,6 +15,7 @@ import (
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/unreadable"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/written"
 )
 
 // Source is the store.
@@ -239,7 +240,7 @@ func (a *Agreement) Describe(v marketplace.View) (err error) {
 	if err == nil && a.MayAnswer && contact.Phone == "" {
 		a.PhoneUnreadable, err = unreadable.Any(v, contact.PhoneIn)
 	}
-	if a.Phone, a.Email = contact.Phone, contact.Email; err != nil || names.err != nil || a.Room.IsZero() {
+	if a.Phone, a.Email = written.WithoutMistyped(contact.Phone), contact.Email; err != nil || names.err != nil || a.Room.IsZero() {
 		return cmp.Or(err, names.err)
 	}
 	room, err := v.Room(a.Room)
@@ -284,7 +285,7 @@ func (a *Agreement) Describe(v marketplace.View) (err error) {
 	if err == nil && (a.Phone == "" && sealed[marketplace.FieldPhone] != "" || a.Email == "" && sealed[marketplace.FieldEmail] != "") {
 		var listed marketplace.RoomContact
 		listed, err = room.HostContact(v, sealed)
-		a.Phone, a.Email = cmp.Or(a.Phone, listed.Phone), cmp.Or(a.Email, listed.Email)
+		a.Phone, a.Email = cmp.Or(a.Phone, written.WithoutMistyped(listed.Phone)), cmp.Or(a.Email, listed.Email)
 	}
 	if err == nil && a.MayAnswer && !a.PhoneUnreadable && len(sealed) == 0 && room.Facts.Host.IsZero() {
 		a.PhoneUnreadable, err = unreadable.Any(v, room.Sealed...)

@@ -7,6 +7,7 @@ import (
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/outofhours"
+	"settle.example/settle/marketplace/written"
 )
 
 // leadAt is a lead, and the trust of the guest who they are responsible for.
@@ -48,7 +49,7 @@ func (l leadAt) howToReach(v marketplace.View, workPhone string) (string, error)
 	names := nameReader{View: v}
 	name := typed(cmp.Or(names.ofPerson(l.person), "the recruitment lead"))
 	text := ""
-	if workPhone != "" {
+	if workPhone = written.WithoutMistyped(workPhone); workPhone != "" {
 		text = "You can phone " + name + " on " + typed(workPhone) + "."
 	}
 	urgent, err := outofhours.Text(v, l.org)

@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/directory"
 	"settle.example/settle/marketplace/report"
+	"settle.example/settle/marketplace/written"
 )
 
 const pageContacts = "Useful contacts and events"
@@ -22,6 +23,9 @@ func (p *Pack) readContacts(ctx context.Context, from any) error {
 	if err == nil {
 		p.contacts = d.Find(directory.Filter{From: max(p.Journey.Today, p.Arrival.At.Date()), Group: p.Arrival.Group})
 		p.directory = d
+	}
+	for i, it := range p.contacts {
+		p.contacts[i].Phone = written.WithoutMistyped(it.Phone)
 	}
 	return err
 }

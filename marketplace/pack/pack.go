@@ -15,6 +15,7 @@ import (
 	"settle.example/settle/marketplace/directory"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/report"
+	"settle.example/settle/marketplace/written"
 )
 
 // SettingPhone is the key under which a computer keeps [Pack.Phone].
@@ -151,7 +152,9 @@ func readPlans(ctx context.Context, from Source, arrival marketplace.ID, now tim
 		}
 	}
 	slices.SortFunc(p.stays, func(a, b stay) int { return cmp.Compare(a.Dates.From, b.Dates.From) })
-	return p, cmp.Or(p.readStopped(ctx, from), p.readLeadPhone(ctx, from))
+	err = cmp.Or(p.readStopped(ctx, from), p.readLeadPhone(ctx, from))
+	p.dropMistypedNumbers()
+	return p, err
 }
 
 // movesOn returns the day of a confirmed move that replaces the rest of a booking, or zero.
@@ -259,6 +262,12 @@ func (p *Pack) written(topic string) []marketplace.Paragraph {
 	all := p.Facts.Words.For(p.Arrival.Org, topic, p.language())
 	if slices.ContainsFunc(all, func(w marketplace.Paragraph) bool { return p.hasHostsNumber(w.Text) }) {
 		return nil
+	}
+	for i, w := range all {
+		all[i].Text = written.WithoutMistyped(w.Text)
+		if topic == "phone" && all[i].Text != w.Text && !phoneNumber.MatchString(all[i].Text) {
+			return nil
+		}
 	}
 	return all
 }

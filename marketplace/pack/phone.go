@@ -5,12 +5,13 @@ import (
 	"strings"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/written"
 )
 
 // CheckPhone refuses a [Pack.Phone] that an arrival could not dial. An empty one is allowed.
 func CheckPhone(text string) error {
 	if strings.TrimSpace(text) == "" || phoneNumber.MatchString(text) {
-		return nil
+		return marketplace.CheckNumbers("phone", text, "")
 	}
 	return marketplace.Errorf(marketplace.Invalid, "Enter a full phone number, like +44 7700 900123, or leave the box empty.")
 }
@@ -30,6 +31,17 @@ func (p *Pack) typedPhone() string {
 		return ""
 	}
 	return p.Facts.OwnContact.AsLead().Current(strings.TrimSpace(p.Phone))
+}
+
+// dropMistypedNumbers makes them count as missing, so that the lead is asked for them and the guest never rings one.
+func (p *Pack) dropMistypedNumbers() {
+	p.Arrival.Personal, p.leadPhone = p.Arrival.Personal.WithoutMistyped(), written.WithoutMistyped(p.leadPhone)
+	for i, m := range p.Journey.Team {
+		p.Journey.Team[i].Contact = written.WithoutMistyped(m.Contact)
+	}
+	for i := range p.stays {
+		p.stays[i].Phone = written.WithoutMistyped(p.stays[i].Phone)
+	}
 }
 
 func (p *Pack) userIsLead() bool { return p.Journey.Team[marketplace.TeamLead].Person == p.me.Person }

@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/marketplace/directory"
 	"settle.example/settle/marketplace/internal/outofhours"
 	"settle.example/settle/marketplace/report"
+	"settle.example/settle/marketplace/written"
 )
 
 const topicOutOfHours = outofhours.Topic
@@ -17,7 +18,7 @@ var phoneNumber = outofhours.Dialable
 
 // Warning says why packs will not use a text that was written for this topic. It is empty if they will.
 func (t Topic) Warning(text string) string {
-	if t.Key != topicOutOfHours || text == "" || phoneNumber.MatchString(text) {
+	if t.Key != topicOutOfHours || text == "" || phoneNumber.MatchString(written.WithoutMistyped(text)) {
 		return ""
 	}
 	return "Packs will not use this text, because it does not include a full phone number. " +
@@ -30,6 +31,7 @@ func (p *Pack) outOfHours() marketplace.Paragraph {
 	for _, owner := range []string{p.Arrival.Org, ""} {
 		english := p.Facts.Words.Current(owner, topicOutOfHours, marketplace.English)
 		translated := p.Facts.Words.Current(owner, topicOutOfHours, p.language())
+		english.Text, translated.Text = written.WithoutMistyped(english.Text), written.WithoutMistyped(translated.Text)
 		switch {
 		case p.hasHostsNumber(english.Text + "\n" + translated.Text):
 		case translated.Clock >= english.Clock && phoneNumber.MatchString(translated.Text):

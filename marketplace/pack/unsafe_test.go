@@ -24,7 +24,7 @@ func TestOnlyTextWithAPhoneNumberIsAnOutOfHoursNumber(t *testing.T) {
 		"Dial 999 or 111":                   false,
 		"Extension 04321":                   false,
 		"Open 0800 - 2000, from 01.02.2027": false,
-		"+44 1632 960":                      false,
+		"Try +44 1632 960":                  false,
 	} {
 		w.do(m.SetWords{Org: "RA2", Topic: "out_of_hours", Text: words})
 		p := w.pack()

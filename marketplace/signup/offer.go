@@ -101,7 +101,7 @@ func isPhone(text string) bool {
 		}
 		return c
 	}, text)
-	return len(digits) >= 10
+	return len(digits) >= 10 && written.WithoutMistyped(text) == text
 }
 
 // plain puts an answer on one line, without the marks that [Read] gives a meaning.

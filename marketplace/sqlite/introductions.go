@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/keptaway"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/written"
 )
 
 // expectedGuest is one guest of a booking or pairing.
@@ -273,7 +274,7 @@ func (a *asking) isKeptFromEmails(person, guest marketplace.ID) bool {
 func guestIn(fields map[marketplace.Field]string) notice.Guest {
 	return notice.Guest{
 		Name: cmp.Or(namesIn(fields)...), Flight: fields[marketplace.FieldFlight], Terminal: fields[marketplace.FieldTerminal],
-		Phone: fields[marketplace.FieldPhone],
+		Phone: written.WithoutMistypedAbroad(fields[marketplace.FieldPhone]),
 	}
 }
 

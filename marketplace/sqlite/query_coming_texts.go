@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/marketplace/coming"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/written"
 )
 
 // DescribePlan implements [today.PlanSource].
@@ -136,7 +137,7 @@ func (a *asking) describeLead(ctx context.Context, p *coming.Plan) (err error) {
 	}
 	if phone := own[marketplace.FieldPhone]; phone != "" {
 		history, err := a.contactHistory(ctx, p.Lead)
-		p.LeadPhone.Text = history.AsLead().Current(phone)
+		p.LeadPhone.Text = written.WithoutMistyped(history.AsLead().Current(phone))
 		return err
 	}
 	erased, err := isErased(ctx, a.querier, p.LeadPhoneIn)
@@ -145,7 +146,8 @@ func (a *asking) describeLead(ctx context.Context, p *coming.Plan) (err error) {
 	}
 	fields, err := a.leadsCopy(ctx, p)
 	open := p.State != coming.Over && p.State != coming.Cancelled // no copy is made otherwise
-	p.LeadPhone = coming.Detail{Text: fields[marketplace.FieldPhone], Waiting: open && fields[fieldCorrects] == "", Private: p.Person != a.me.Person}
+	phone := written.WithoutMistyped(fields[marketplace.FieldPhone])
+	p.LeadPhone = coming.Detail{Text: phone, Waiting: open && fields[fieldCorrects] == "", Private: p.Person != a.me.Person}
 	return err
 }
 
@@ -165,7 +167,7 @@ func (a *asking) describeGuest(ctx context.Context, p *coming.Plan, g *coming.Gu
 		}
 	}
 	g.Flight = coming.Detail{Text: fields[marketplace.FieldFlight], Waiting: waiting, Private: private}
-	g.Phone = coming.Detail{Text: fields[marketplace.FieldPhone], Waiting: waiting, Private: private}
+	g.Phone = coming.Detail{Text: written.WithoutMistypedAbroad(fields[marketplace.FieldPhone]), Waiting: waiting, Private: private}
 	g.Terminal = fields[marketplace.FieldTerminal]
 	return err
 }
@@ -185,7 +187,7 @@ func (a *asking) describePassenger(ctx context.Context, p *coming.Plan, g *comin
 	deleted, err := isDeleted(ctx, a.querier, asked)
 	src.keep(err)
 	waiting := len(shared) == 0 && !deleted
-	g.Flight, g.Phone = coming.Detail{Text: row.Flight, Waiting: waiting}, coming.Detail{Text: row.Phone, Waiting: waiting}
+	g.Flight, g.Phone = coming.Detail{Text: row.Flight, Waiting: waiting}, coming.Detail{Text: written.WithoutMistypedAbroad(row.Phone), Waiting: waiting}
 	details, err := a.pairingDetails(ctx, g.Pairing, g.Arrival)
 	src.keep(err)
 	if g.People = details.Party; p.State == coming.Confirmed {

@@ -26,7 +26,7 @@ func room(edit ...func(*marketplace.ListRoom)) marketplace.ListRoom {
 			Guards: marketplace.Furnished,
 		},
 		Words:   marketplace.RoomWords{Title: "Quiet room near the hospital", Description: "On the second floor.", HouseRules: "No shoes indoors."},
-		Contact: marketplace.RoomContact{Phone: "01483 555 0123", DoorNotes: "The blue door.", Email: "host@example.org"},
+		Contact: marketplace.RoomContact{Phone: "01632 960123", DoorNotes: "The blue door.", Email: "host@example.org"},
 		Safety:  marketplace.RoomSafety{VouchedBy: "Ward manager", NoGas: true, SmokeAlarm: date(2026, 10, 1), COAlarm: date(2026, 10, 1), Electrical: date(2025, 3, 1)},
 		Week:    11000, Live: true,
 	}
@@ -115,7 +115,7 @@ func TestMainJobIsSeenInEveryQuery(t *testing.T) {
 	do(t, s, marketplace.WriteLetter{About: b, Text: "Who meets her at the door?"})
 	d = must[marketplace.BookingDetail](t)(s.BookingDetail(ctx, b))
 	expect.Equal(t, d.Address, "1 Mill Lane, Guildford GU2 7XX")
-	expect.Equal(t, d.Phone, "01483 555 0123")
+	expect.Equal(t, d.Phone, "01632 960123")
 	expect.Equal(t, d.DoorNotes, "The blue door.")
 	expect.Equal(t, d.HostEmail, "host@example.org")
 	if d.RTRFrom != date(2026, 11, 9) || !d.RTRNeeded || d.Occupier != marketplace.SharedYes {

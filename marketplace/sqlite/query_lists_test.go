@@ -198,7 +198,7 @@ func TestRoomsAreFound(t *testing.T) {
 	expect.Equal(t, d.Mine, true)
 	expect.Equal(t, d.KeptHere, true)
 	expect.Equal(t, d.Address, "1 Mill Lane, Guildford GU2 7XX")
-	expect.Equal(t, d.Phone, "01483 555 0123")
+	expect.Equal(t, d.Phone, "01632 960123")
 	expect.Equal(t, d.Email, "host@example.org")
 	expect.Equal(t, d.Description, "On the second floor.")
 	expect.Equal(t, d.Rules, "No shoes indoors.")

@@ -17,6 +17,7 @@ import (
 	"settle.example/settle/marketplace/region"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/signup"
+	"settle.example/settle/marketplace/written"
 )
 
 // Source has the scheme's details.
@@ -106,7 +107,7 @@ func (a Appeal) Writer(path string) (func(io.Writer) error, error) {
 		return nil, marketplace.Errorf(marketplace.Invalid, "Choose the rental area where most of your staff live.").On("area")
 	case !capped:
 		return nil, region.UnknownArea(a.Areas(), a.Area)
-	case a.Phone != "" && !phoneNumber.MatchString(a.Phone):
+	case a.Phone != "" && !phoneNumber.MatchString(written.WithoutMistyped(a.Phone)):
 		return nil, marketplace.Errorf(marketplace.Invalid, "Enter a phone number, like 07700 900123.").On("phone")
 	}
 	a.Area = area

@@ -6,6 +6,7 @@ import (
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/safetyrows"
+	"settle.example/settle/marketplace/written"
 )
 
 // Topic is the key of the pack text that holds the number.
@@ -23,7 +24,7 @@ func Text(v marketplace.View, org string) (string, error) {
 	all, err := source.Statements(marketplace.WordsSet{}.Kind())
 	words := marketplace.WordsOf(v.System(), all, org, marketplace.DateOf(v.Now()))
 	for _, owner := range []string{org, ""} {
-		if text := words.Current(owner, Topic, marketplace.English).Text; Dialable.MatchString(text) {
+		if text := written.WithoutMistyped(words.Current(owner, Topic, marketplace.English).Text); Dialable.MatchString(text) {
 			return text, err
 		}
 	}

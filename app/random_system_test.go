@@ -149,7 +149,7 @@ func (u *randomUser) makeFiles() {
 	files := map[string][]byte{
 		"arrivals.csv": []byte(arrivalsFile), "sign-ups.csv": signUps, "empty.xlsx": nil, "reply.eml": []byte(reply),
 		"figures.csv": []byte("Year,Group,Headcount,Leavers\n2023,all,200,3\n2024,all,200,21\n"),
-		"rooms.csv":   []byte("Room,Postcode,Rent pw,Area\nB1,GU2 7JG,90,Guildford\nB2,KT16 0PZ,90,Guildford\n"),
+		"rooms.csv":   []byte("Room,Postcode,Rent pw,Area,Supply\nB1,GU2 7JG,90,Guildford,home\nB2,KT16 0PZ,90,Guildford,home\n"),
 		"room.jpg":    must(uitest.Photo(marketplace.BlobID{})),
 	}
 	if !u.demo {

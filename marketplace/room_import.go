@@ -67,7 +67,7 @@ func (c ImportRoom) Decide(v View) ([]Draft, error) {
 		return nil, Errorf(Invalid, "Enter the weekly rent for this room, like £110.00.").On("rent")
 	}
 	id, err := importedAs(v, c.Room, c.Facts.Import)
-	for !id.IsZero() && err == nil && (c.New || isUndoneDraft(v, id)) {
+	for !id.IsZero() && err == nil && (c.New || c.cannotRestore(v, id)) {
 		c.Facts.Import = ImportKey(AggregateRoom, "", string(c.Facts.Import[:]))
 		id, err = v.Imported(c.Facts.Import)
 	}
@@ -93,10 +93,11 @@ func (c ImportRoom) Decide(v View) ([]Draft, error) {
 	return append(b.drafts, drafts...), nil
 }
 
-// isUndoneDraft reports whether a room's import was undone before it had a rent. No entry can make it a draft again.
-func isUndoneDraft(v View, id ID) bool {
+// cannotRestore reports whether a room's import was undone, and it had no rent or another type. No entry can make it a
+// draft again, or change its type.
+func (c ImportRoom) cannotRestore(v View, id ID) bool {
 	r, err := v.Room(id)
-	return err == nil && r.Week == 0 && r.State == RoomRetired && r.Reason == ReasonAddedByMistake
+	return err == nil && r.State == RoomRetired && r.Reason == ReasonAddedByMistake && (r.Week == 0 || r.Facts.Supply != c.Facts.Supply)
 }
 
 // AwaitsRent reports whether a room was imported without a rent, and needs nothing else to be published.

@@ -38,7 +38,7 @@ set_up_office() {
     "A1,Anjali,Menon,Registered nurse,RA2,GU2 7XX,LHR,$(date -d '+40 days' +%F)T06:05,28" >"$1/arrivals.csv"
   {
     office found --system Trial --org RA2 --person 'Ada Price' --rehearsal &&
-      office approvals --require no && office import rooms rooms.csv && office import arrivals arrivals.csv
+      office approvals --require no && office import rooms rooms.csv --all supply=home && office import arrivals arrivals.csv
   } >"$work/office.log" 2>&1 || fail "the system could not be set up: $(tail -n 3 "$work/office.log")"
   say "  version $(office --version | sed -n '1s/\r*$//p') set up the system"
 }

@@ -26,7 +26,7 @@ END
 
 now=2026-11-24T09:00:00Z
 ctl found --system Trial --org RA2 --person 'Ada Price' --rehearsal --no-require-approval
-ctl import rooms rooms.csv
+ctl import rooms rooms.csv --all supply=home
 ctl import arrivals arrivals.csv
 arrival=$(ctl arrivals | jq -r '.[0].arrival')
 room=$(ctl search rooms --arrive 2026-12-07 --leave 2027-01-04 --near RA201 | jq -r '.[0].room')

@@ -13,7 +13,7 @@ export SETTLE_KEYRING=off
 ctl() { "$program" --data "$work/data" --now 2027-01-04T09:00:00Z "$@"; }
 
 ctl found --system Trial --org RA2 --person 'Ada Price' --rehearsal --no-require-approval
-ctl import rooms rooms.csv --unavailable unavailable.csv
+ctl import rooms rooms.csv --all supply=home --unavailable unavailable.csv
 ctl import arrivals arrivals.csv
 ctl offering add --kind pickup --airports LHR --title 'A lift from Heathrow'
 ctl offering add --kind buddy --capacity 2 --title 'Tea and a chat'

@@ -60,8 +60,8 @@ only=null step ada found --system Trial --org RA2 --person 'Ada Price' --rehears
 only=null step ada cap set --average Guildford=£150 --percent 80 --source Survey
 step ada pays --nights 21 --when weekly
 for list in people rooms offers; do step ada import "$list" hosts.csv; done
-step ada import rooms rooms.csv --unavailable unavailable.csv
-step ada import rooms over-cap.csv
+step ada import rooms rooms.csv --all supply=home --unavailable unavailable.csv
+step ada import rooms over-cap.csv --all supply=home
 step ada import arrivals arrivals.csv
 step ada import arrivals arrivals.csv
 step ada import stays stays.csv

@@ -64,7 +64,7 @@ people=$(rows "$folder/arrivals.csv" 1)
 
 ctl 0 found --system 'Trial' --org S9B9J --person 'Alex Example' --roles coordinator,registrar,lead,host --rehearsal --no-require-approval
 
-ctl 4 import rooms "$folder/rooms.csv" --unavailable "$folder/rooms_unavailable.csv" --rejects "$work/rejects.csv"
+ctl 4 import rooms "$folder/rooms.csv" --all supply=home --unavailable "$folder/rooms_unavailable.csv" --rejects "$work/rejects.csv"
 accepted=$(told .accepted)
 rejected=$(told .rejected)
 same 'rooms in the file' "$((accepted + rejected))" "$rooms"
@@ -83,7 +83,7 @@ same 'arrivals refused' "$(told .rejected)" 0
 
 bin/settlectl --data "$work/data" digest >"$work/digest-before"
 
-ctl 4 import rooms "$folder/rooms.csv" --unavailable "$folder/rooms_unavailable.csv"
+ctl 4 import rooms "$folder/rooms.csv" --all supply=home --unavailable "$folder/rooms_unavailable.csv"
 same 'rooms accepted again' "$(told .accepted)" 0
 same 'rooms unchanged' "$(told .unchanged)" "$accepted"
 ctl 0 import arrivals "$folder/arrivals.csv"

@@ -35,7 +35,7 @@ act hub invite --org RA2 --person 'Dev Shah' --roles lead,host --out dev.txt
 share bea cai dev
 
 at 2026-11-24T09 'The lists come in'
-some rooms "$(on hub import rooms rooms.csv --unavailable rooms_unavailable.csv | jq .accepted)"
+some rooms "$(on hub import rooms rooms.csv --all supply=home --unavailable rooms_unavailable.csv | jq .accepted)"
 people=$(on hub import arrivals arrivals.csv | jq .accepted)
 some arrivals "$people"
 act dev listing home --address '3 Invented Lane'

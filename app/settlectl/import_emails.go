@@ -74,7 +74,7 @@ func (c *importPeopleCmd) importEmails(e *env, s *sqlite.Store, t *intake.Table,
 	for _, note := range notes {
 		e.say("%s", line(note))
 	}
-	ofRooms := func(field string) bool { return field != intake.AskSender }
+	ofRooms := func(field string) bool { return field != intake.AskSender && field != intake.AskGoBack }
 	all.People.Asks = slices.DeleteFunc(slices.Clone(all.People.Asks), ofRooms) // they are printed with the rooms
 	var said string
 	rejected := 0

@@ -136,6 +136,9 @@ func (c *importFlags) importTable(e *env, kind imports.Kind, t *intake.Table) er
 			if answer.HostsAdded > 0 {
 				out.f("New hosts: %d.\n", answer.HostsAdded)
 			}
+			if n := len(p.Reminders); n > 0 {
+				out.f("Reminders: %d.\n", n)
+			}
 			if n := len(p.LeftOut); n > 0 {
 				out.f("Rows left out: %d.\n", n)
 			}
@@ -223,11 +226,12 @@ var howToAnswer = map[string]string{
 	intake.AskChecked:    "If your trust made these checks of hosts, add --all checked=yes.",
 	intake.AskRename:     "To use the names in the list, add --all rename=yes.",
 	intake.AskSamePerson: "To correct a name, add --all same_person:LINE=yes. To add a new person, use no. Leave out :LINE to answer for all other rows.",
-	intake.AskSameRoom:   "To correct a room instead of adding one, add --all same_room:LINE=yes. Leave out :LINE to answer for all other rows.",
-	intake.AskSameEvent:  "To move an event instead of adding one, add --all same_event:LINE=yes. Leave out :LINE to answer for all other rows.",
+	intake.AskSameRoom:   "To correct the room, add --all same_room=yes. To add a new room, add --all same_room=no. For one row, use same_room:LINE.",
+	intake.AskSameEvent:  "To move the event, add --all same_event=yes. To add a new event, add --all same_event=no. For one row, use same_event:LINE.",
+	intake.AskGoBack:     "To go back to the list’s details, add --all go_back=yes. To keep Settle’s, add --all go_back=no. For one row, use go_back:LINE.",
 	intake.AskRentPeriod: "To choose the rent period, add --all rent_per=week. You can also use night, month or stay.",
 
-	intake.AskSupply:      "If the rooms are not in people’s homes, add --all supply=trust or --all supply=university. If you have already imported them, undo that import first.",
+	intake.AskSupply:      "To give the type of the rooms, add --all supply=home, --all supply=trust or --all supply=university.",
 	intake.AskSharedSpace: "If every guest will share a kitchen, bathroom or living room, add --all shared_space=yes.",
 	intake.AskFurnished:   "If every room is furnished, add --all furnished=yes.",
 	intake.AskPermission:  "If every host has told you that they have permission to let, add --all consents=yes.",

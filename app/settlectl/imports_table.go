@@ -141,7 +141,7 @@ func (c *importFlags) check(t *intake.Table, columns []intake.Column) error {
 	}
 	fields = append(fields, intake.AskDates, intake.AskMarked, intake.AskRentPeriod, intake.AskDraft, intake.AskSender, intake.AskPrivate,
 		intake.AskAgreed, intake.AskReplace, intake.AskRenew, intake.AskChecked, intake.AskRename, intake.AskSamePerson, intake.AskSameRoom,
-		intake.AskSameEvent, intake.AskMoved)
+		intake.AskSameEvent, intake.AskMoved, intake.AskGoBack)
 	for field := range c.All {
 		if !slices.Contains(fields, intake.WithoutLine(field)) {
 			return noField(field, fields)

@@ -42,7 +42,7 @@ func TestAStoppedCommandSendsEveryRequestOrSaysItSentNone(t *testing.T) {
 	do("found --system Trial --org RA2 --person Ada --rehearsal --no-require-approval")
 	do("member add --org RA2 --name Joan --roles volunteer")
 	for kind, rows := range map[string]string{
-		"rooms":    "ref,outcode,rent\nR1,GU2,90\nR2,GU2,95",
+		"rooms":    "ref,outcode,rent,supply\nR1,GU2,90,home\nR2,GU2,95,home",
 		"arrivals": "Name,Arrival,Nights,Profession\nAsha Guest,2027-02-01,28,Nurse\nBen Guest,2027-02-03,28,Nurse",
 		"offers":   "kind,volunteer,capacity\nBuddy,Joan,2",
 	} {

@@ -42,6 +42,10 @@ func TestReleasedMonth(t *testing.T) {
 		steps = bytes.ReplaceAll(steps, []byte(`"deadline":"2027-02-07T09:00:00Z"`), []byte(`"deadline":"2027-02-09T09:00:00Z"`))
 		// The upgrade step for 0.13.0, which requires approval by default.
 		steps = bytes.ReplaceAll(steps, []byte(`"found","--system"`), []byte(`"found","--no-require-approval","--system"`))
+		// Rooms with no host need a type from 0.13.0.
+		for _, list := range []string{`"rooms","rooms.csv"`, `"rooms","over-cap.csv"`} {
+			steps = bytes.ReplaceAll(steps, []byte(list), []byte(list+`,"--all=supply=home"`))
+		}
 		ids := map[string]string{}
 		for line := range bytes.Lines(steps) {
 			var then struct {

@@ -47,7 +47,9 @@ func importRooms(t *testing.T, s *sqlite.Store, rows ...string) (*intake.Plan, [
 	t.Helper()
 	table, err := intake.Read("rooms.csv", []byte("ref,host_org,outcode,rent_week_gbp\n"+strings.Join(rows, "\n")), "")
 	expect.NoError(t, err)
-	plan, err := intake.Rooms(t.Context(), s, table, intake.RoomsBy(viewOf(t, s)))
+	options := intake.RoomsBy(viewOf(t, s))
+	options.All = map[string]string{intake.AskSupply: "home"}
+	plan, err := intake.Rooms(t.Context(), s, table, options)
 	expect.NoError(t, err)
 	_, err = plan.Apply(t.Context(), s, nil)
 	expect.NoError(t, err)

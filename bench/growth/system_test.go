@@ -111,7 +111,7 @@ func repeated(b *testing.B, list string, copies int) string {
 }
 
 func (c computer) importLists(copies int) {
-	c.run("import", "rooms", repeated(c.b, "rooms.csv", copies), "--unavailable", repeated(c.b, "rooms_unavailable.csv", copies))
+	c.run("import", "rooms", repeated(c.b, "rooms.csv", copies), "--all", "supply=home", "--unavailable", repeated(c.b, "rooms_unavailable.csv", copies))
 	c.run("import", "arrivals", repeated(c.b, "arrivals.csv", copies))
 }
 

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/reimport"
 )
@@ -57,7 +58,7 @@ func (p *Plan) dropOldValues(ctx context.Context, store Doer, rows []row) (kept 
 					continue
 				}
 				if r.record = id; err == nil && !id.IsZero() {
-					err = cmp.Or(p.dropGuesses(v, r), p.dropOld(v, p.memory.Row(v, r.about, r.answered), id, r))
+					err = cmp.Or(p.dropGuesses(v, r), p.dropOld(v, p.pastOf(v, r), id, r))
 				}
 				if err != nil {
 					return err
@@ -136,6 +137,9 @@ func (p *Plan) dropGuesses(v marketplace.View, r *row) error {
 		if err != nil {
 			return err
 		}
+		if room.State != marketplace.RoomRetired || room.Reason != marketplace.ReasonAddedByMistake {
+			delete(p.untyped, r.source.Line)
+		}
 		if said("lat") == "" && c.Facts.Outcode == room.Facts.Outcode {
 			c.Facts.Cell = room.Facts.Cell
 		}
@@ -180,6 +184,7 @@ func (p *Plan) dropOld(v marketplace.View, past *reimport.Row, id marketplace.ID
 	if len(r.followUps) > 0 {
 		r.name = cmp.Or(r.name, name)
 	}
+	p.askIfGoesBack(r, name, past)
 	p.remarkKept(r.source, name, past)
 	return err
 }
@@ -204,11 +209,7 @@ func (p *Plan) remarkKept(source *Row, name string, past *reimport.Row) {
 	if name == "" {
 		name = newScreener(p.table, p.Reading).name(source)
 	}
-	what, last := past.Kept[0], len(past.Kept)-1
-	if last > 0 {
-		what = strings.Join(past.Kept[:last], ", ") + " and " + past.Kept[last]
-	}
-	text := fmt.Sprintf("Settle has kept the current %s for “%s”. The list has older details that have since been changed.", what, name)
+	text := fmt.Sprintf("Settle has kept the current %s for “%s”. The list has older details that have since been changed.", plural.And(past.Kept), name)
 	if past.Unsure {
 		text += " Settle cannot tell what this list said before."
 	}

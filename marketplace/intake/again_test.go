@@ -2,6 +2,7 @@ package intake_test
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -25,6 +26,14 @@ type trust struct {
 	now         time.Time
 	here, other *sqlite.Store
 	all         map[string]string // the answers for all rows
+	givesNoType bool              // otherwise rooms without a host or type are said to be in homes
+}
+
+// withHomes adds the answer that rooms are in staff homes.
+func withHomes(all map[string]string) map[string]string {
+	answers := map[string]string{intake.AskSupply: "home"}
+	maps.Copy(answers, all)
+	return answers
 }
 
 func newTrust(t *testing.T) *trust {
@@ -105,6 +114,11 @@ func (w *trust) plan(what, file, text string) ([]*intake.Plan, func() error, err
 		p, err = intake.Arrivals(ctx, w.here, table, o)
 	default:
 		p, err = intake.Directory(ctx, w.here, table, nil, a)
+	}
+	if err == nil && slices.Contains(p.Asks, intake.AskSupply) && !w.givesNoType {
+		defer func(was map[string]string) { w.all = was }(w.all)
+		w.all = withHomes(w.all)
+		return w.plan(what, file, text)
 	}
 	return []*intake.Plan{p}, func() error { _, err := p.Apply(ctx, w.here, nil); return err }, err
 }
@@ -199,7 +213,8 @@ func TestALaterAnswerReplacesAnEarlierOne(t *testing.T) {
 		"in the next file":       {[]string{"a", form + both, "b", form + buddy}, "900002", "buddy"},
 		"the old file again":     {[]string{"a", form + both, "b", form + buddy, "a", form + both}, "900002", "buddy"},
 		"an older file later":    {[]string{"b", stamped + "09/03/2027 10:00," + buddy, "a", stamped + "02/03/2027 10:00," + both}, "900002", "buddy"},
-		"ticked again":           {[]string{"a", form + both, "b", form + buddy, "c", form + both}, "900001", "buddy, Omar Reed pickup"},
+		"an old copy, renamed":   {[]string{"a", form + both, "b", form + buddy, "c", form + both}, "900002", "buddy"},
+		"ticked again":           {[]string{"a", stamped + "02/03/2027 10:00," + both, "b", stamped + "09/03/2027 10:00," + buddy, "c", stamped + "16/03/2027 10:00," + both}, "900001", "buddy, Omar Reed pickup"},
 		"a row for each offer":   {[]string{"a", "Name,Email,Mobile,Type of help\n" + omar + "07700 900002,Pickup\n" + buddy}, "900002", "buddy, Omar Reed pickup"},
 		"a form for other help":  {[]string{"a", form + buddy, "b", "Name,Email,Mobile,What help can you offer?\n" + omar + ",Mentor"}, "900002", "buddy, Omar Reed mentor"},
 		"an answer with a fault": {[]string{"a", form + both, "a", form + omar + ",Buddy;Juggling"}, "900001", "buddy, Omar Reed pickup"},

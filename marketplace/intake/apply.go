@@ -1,6 +1,7 @@
 package intake
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -56,7 +57,7 @@ func (p *Plan) Apply(ctx context.Context, store Doer, progress func(done, all in
 			progress(p.done, all)
 		}
 	}
-	if err := p.followUp(ctx, store); err != nil {
+	if err := cmp.Or(p.followUp(ctx, store), p.remind(ctx, store)); err != nil {
 		return p.result(), err
 	}
 	return p.result(), p.noteAnswers(ctx, store)

@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"strings"
 	"time"
-	"unicode"
 
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/feature/resident"
@@ -96,8 +95,11 @@ func Arrivals(ctx context.Context, store Doer, t *Table, o ArrivalOptions) (*Pla
 	}
 	p.isOwnExport = len(own) > 0
 	twice := arrivalsTwice{t.stampColumn(true) >= 0, map[string]*listedArrival{}}
+	readerOf := func(source *Row) *arrivalReader {
+		return &arrivalReader{reader: newReader(t, read, ArrivalColumns, source), o: o, staff: people, recorded: recorded, takeOff: takeOff}
+	}
 	err = p.gather(ctx, store, "arrival", func(source *Row) (*reader, marketplace.Command, [16]byte) {
-		r := &arrivalReader{reader: newReader(t, read, ArrivalColumns, source), o: o, staff: people, recorded: recorded, takeOff: takeOff}
+		r := readerOf(source)
 		c := r.arrival()
 		if name := nameOf(&c.Personal); colleagues[identity(name, c.Facts.Org, "")] {
 			r.warn("%s is also under “Colleagues” on the Volunteers page. If this is the same person, remove the colleague. "+
@@ -106,6 +108,9 @@ func Arrivals(ctx context.Context, store Doer, t *Table, o ArrivalOptions) (*Pla
 		twice.add(&r.reader, &c)
 		return &r.reader, c, c.Facts.Import
 	})
+	if err == nil {
+		err = p.planReminders(ctx, store, p.setbacks(readerOf))
+	}
 	if err := cmp.Or(err, recorded.err); err != nil {
 		return nil, err
 	}
@@ -248,8 +253,8 @@ func (r *arrivalReader) terminal() string {
 
 func (r *arrivalReader) personal(ref string) marketplace.Personal {
 	p := marketplace.Personal{
-		Email: r.email(),
-		Phone: r.phone(), Flight: r.flight(), Terminal: r.terminal(), Reference: ref,
+		Email: r.usableEmail(r.email()),
+		Phone: r.guestPhone(), Flight: r.flight(), Terminal: r.terminal(), Reference: ref,
 	}
 	r.details(&p)
 	p.Given, p.Family = r.names()
@@ -257,13 +262,6 @@ func (r *arrivalReader) personal(ref string) marketplace.Personal {
 		r.warn("This row has no name. Add the name when you know it.")
 	}
 	return p
-}
-
-func (r *reader) email() string {
-	if said := r.answer("email"); said != "anonymous" { // which Microsoft Forms writes if nobody is signed in
-		return strings.TrimPrefix(marketplace.BareEmail(r.orLinkedEmail(said)), "mailto:")
-	}
-	return ""
 }
 
 // names puts a name together from its columns, without repeating a part that two of them have.
@@ -329,24 +327,6 @@ func (r *reader) name(field string) string {
 		r.warn("Some letters in “%s” were lost when the file was saved. %s", short(s), howToSave)
 	}
 	return s
-}
-
-// phone returns a telephone number, or nothing where a spreadsheet has rounded it.
-func (r *reader) phone() string {
-	s := r.text("phone")
-	if r.phoneWasRounded(s) {
-		r.warn("The phone number “%s” was not imported because the spreadsheet has rounded it. %s", short(s), howToSave)
-		return ""
-	}
-	return numberToRing(s)
-}
-
-// numberToRing takes a cell with no digits, such as "TBC", to be empty. Otherwise someone would be told to ring it.
-func numberToRing(cell string) string {
-	if !strings.ContainsFunc(cell, unicode.IsDigit) {
-		return ""
-	}
-	return written.Telephone(cell)
 }
 
 // budget returns the person's weekly budget. An unreadable one does not reject the row.

@@ -55,9 +55,6 @@ func (w watched) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 			if limit, _ := policy.LimitWith(c.Facts.Area, c.Facts.Included|marketplace.IncludesBills); c.Week <= limit {
 				w.row.advice = " If the rent includes bills, add a column called “Rent includes” to your list and enter “bills”."
 			}
-			if c.Facts.Supply == marketplace.SupplyHome && !c.InHome && c.Owner.IsZero() {
-				w.row.advice += " If this room is not in someone’s home, add a column called “Supply” and enter “university” or “trust”."
-			}
 		}
 	}
 	if c, room := w.Command.(marketplace.ImportRoom); room && err == nil {

@@ -71,6 +71,7 @@ func (r *arrivalReader) details(p *marketplace.Personal) {
 		r.warn("The taxi’s phone number “%s” was not imported because the spreadsheet has rounded it. %s", short(p.TaxiPhone), howToSave)
 		p.TaxiPhone = ""
 	}
+	p.TaxiPhone, p.MetByPhone = r.localNumber(p.TaxiPhone), r.localNumber(p.MetByPhone)
 }
 
 // womensRoomIn also reads a column of M and F, which only the user can choose. Any other answer is left for a lead to ask about.

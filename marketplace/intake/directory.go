@@ -89,12 +89,14 @@ func (p *Plan) directoryRows(v marketplace.View, d *directory.Directory, version
 	lineOf := map[marketplace.ID]int{}
 	var removed []*Row
 	for _, r := range readers {
-		save, past := d.Save(r.merged()), p.memory.Row(v, marketplace.ID{}, 0)
+		next := row{source: r.row}
+		save, past := d.Save(r.merged()), p.pastOf(v, &next)
 		listed, hasID := save.Item.Details, strings.EqualFold(r.text("ref"), r.stored.ID.String())
 		if past.Item(versions[save.Item.ID], &save.Item.Details, r.stored.Details, hasID) {
 			removed = append(removed, r.row)
 			continue
 		}
+		p.askIfGoesBack(&next, r.stored.Name, past)
 		if save.Item.Details != listed {
 			save = d.Save(save.Item)
 			p.remarkKept(r.row, r.stored.Name, past)
@@ -108,7 +110,7 @@ func (p *Plan) directoryRows(v marketplace.View, d *directory.Directory, version
 		for _, text := range r.remarks {
 			p.remark(r.row, text)
 		}
-		next := row{source: r.row, command: save}
+		next.command = save
 		if !save.Was.ID.IsZero() {
 			next.change = itemChange(r.row.Line, save.Was, save.Item)
 		}

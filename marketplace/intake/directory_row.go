@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/directory"
 	"settle.example/settle/marketplace/written"
@@ -109,21 +108,14 @@ func (r *directoryReader) cell(field string) string {
 	return text
 }
 
-// lostZero matches a UK phone number that a spreadsheet has taken for a quantity.
-var lostZero = regexp.MustCompile(`^[12378]\d{9}$`)
-
 func (r *directoryReader) readDetails() {
 	d := &r.details
 	*d = directory.Details{
-		Name: r.needed("title"), Description: r.cell("description"), Phone: written.Telephone(r.cell("phone")),
+		Name: r.needed("title"), Description: r.cell("description"), Phone: r.localNumber(written.Telephone(r.cell("phone"))),
 		Email: r.orLinkedEmail(r.cell("email")), Website: r.website(), Address: r.cell("address"), Times: r.cell("times"),
 	}
 	if said := r.cell("phone"); r.markup("phone").IsNumber && r.phoneWasRounded(said) {
 		r.fail("phone", "The spreadsheet has rounded the phone number “%s”. Format the column as text and enter the number again.", short(said))
-	}
-	if digits := strings.TrimSuffix(d.Phone, ".0"); lostZero.MatchString(digits) {
-		d.Phone = "0" + digits
-		r.warn("The phone number did not start with 0, so Settle has added a 0. Check the number.")
 	}
 	for _, part := range []string{r.cell("town"), r.cell("postcode")} {
 		if !strings.HasSuffix(d.Address, part) {

@@ -76,7 +76,8 @@
 //
 // Before the dry run, package reimport takes out of each row the cells that would undo a later change (again.go). The
 // rows of a form are read in the order of their timestamps, and a person's last answer replaces their others
-// (answers.go). Whatever is assumed about who is who becomes a remark (doubts.go).
+// (answers.go). Whatever is assumed about who is who becomes a remark (doubts.go). A row that may come from an old copy
+// waits for an answer (go_back.go), and one that says a guest is not coming saves a reminder (not_coming.go).
 //
 // # Stopping, and taking back
 //

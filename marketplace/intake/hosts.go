@@ -115,7 +115,7 @@ func (l *hostList) link(r *reader, c *marketplace.ImportRoom, source string, off
 	_, badEmail := marketplace.CheckEmail(email)
 	switch {
 	case c.Facts.Supply != marketplace.SupplyHome:
-		c.Email, c.Phone = email, r.phone()
+		c.Email, c.Phone = r.usableEmail(email), r.phone()
 		return false
 	case erased != "":
 		r.leftOut = erased
@@ -135,7 +135,7 @@ func (l *hostList) link(r *reader, c *marketplace.ImportRoom, source string, off
 		c.Owner, c.Facts.HostOrg = host.ID, host.Org
 		l.compareDetails(r, c, host)
 	case !expected:
-		c.Email, c.Phone = email, r.memberPhone(nil)
+		c.Email, c.Phone = r.usableEmail(email), r.phone()
 		if len(name) <= marketplace.MaxName && !saysNothing(name) {
 			c.HostName, c.OnlyKeepName = name, true
 		}
@@ -206,7 +206,7 @@ func (l *hostList) linkExported(r *reader, c *marketplace.ImportRoom, room *mark
 		c.Owner = host.ID
 		l.compareDetails(r, c, host)
 	} else {
-		c.Email, c.Phone = r.memberEmail(), r.phone()
+		c.Email, c.Phone = r.usableEmail(r.memberEmail()), r.phone()
 	}
 }
 

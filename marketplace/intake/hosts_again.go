@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/feature/giveaway"
-	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/written"
 )
@@ -127,31 +126,6 @@ func renaming(host *marketplace.KnownMember, name string) followUp {
 		caution: "The name " + name + " replaces “" + host.Name + "” (%s), even if you undo the import.",
 		command: func(marketplace.ID) marketplace.Command { return marketplace.RenameMember{Person: host.ID, Name: name} },
 	}
-}
-
-var (
-	mobileWithoutZero = regexp.MustCompile(`^7\d{3} ?\d{6}$`)
-	mobileWithLetter  = regexp.MustCompile(`^07[\d ]{0,9}[OoIl]+\d`)
-	// mistypedMobile has too few digits before any words, or one too many.
-	mistypedMobile = regexp.MustCompile(`^07(?:(?:[ -]*\d){0,8}|(?:[ -]*\d){10})[ -]*(?:$|\pL)`)
-)
-
-// memberPhone reads a member's number. One that has lost its first 0 does not replace the whole number. known may be nil.
-func (r *reader) memberPhone(known *marketplace.KnownMember) string {
-	phone := r.phone()
-	if mobileWithLetter.MatchString(phone) {
-		r.warn("The mobile number “%s” has a letter instead of a digit. Correct it, then import the list again.", short(phone))
-	} else if mistypedMobile.MatchString(phone) {
-		r.warn("The mobile number “%s” does not have 11 digits. Correct it, then import the list again.", short(phone))
-	}
-	if !mobileWithoutZero.MatchString(phone) {
-		return phone
-	}
-	r.warn("The phone number “%s” may have lost its first 0. Correct it, then import the list again.", phone)
-	if known != nil && lastDigits(known.Contact.Phone) == lastDigits(phone) {
-		return known.Contact.Phone
-	}
-	return phone
 }
 
 // likelyHost returns advice to append if an unknown host's name is like that of exactly one member with a room.

@@ -40,10 +40,10 @@ func TestAListOfRoomsCorrectsContactDetails(t *testing.T) {
 func TestAMistypedMobileNumberIsPointedOut(t *testing.T) {
 	for phone, isMistyped := range map[string]bool{
 		"07700 90030": true, "07700 9OO101": true, "07700 9003011": true,
-		"07700 900301": false, "07700-900-301 evenings": false, "07700 900301 or 01632 960101": false, "01632 96010": false,
+		"07700 900301": false, "07700-900-301 evenings": false, "07700 900301 or 01632 960101": false, "01632 96010": true,
 	} {
 		said := withMisspeltHosts(t).bring("hosts", "hosts.csv", strings.Replace(misspelt, "07700 900109", phone, 1))
-		expect.Equal(t, strings.Contains(said, "The mobile number “"+phone), isMistyped, phone)
+		expect.Equal(t, strings.Contains(said, "Settle has left out “"+phone), isMistyped, phone)
 	}
 }
 
@@ -51,7 +51,7 @@ func TestAListOfRoomsKeepsABetterPhoneNumber(t *testing.T) {
 	w := withMisspeltHosts(t)
 	w.do(m.SetContact{Person: w.member("Fay Green"), Phone: new("07700 900777")})
 	said := w.bring("hosts", "hosts.csv", strings.Replace(misspelt, "07700 900109", "7700900109", 1))
-	expect.Contains(t, said, "“7700900109” may have lost its first 0")
+	expect.Contains(t, said, "“7700900109” had lost its first 0")
 	expect.Equal(t, w.phone("Fay Green"), "07700 900777")
 	expect.Equal(t, w.phone("Ian Jons"), "07700 900109")
 

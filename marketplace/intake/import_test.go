@@ -33,9 +33,19 @@ func read(t testing.TB, text string) *intake.Table {
 	return table
 }
 
+// planInHomes is [intake.Rooms] for a user who answers that rooms without a host or type are in homes.
+func planInHomes(ctx context.Context, s intake.Doer, table *intake.Table, o intake.RoomOptions) (*intake.Plan, error) {
+	p, err := intake.Rooms(ctx, s, table, o)
+	if err != nil || !slices.Contains(p.Asks, intake.AskSupply) {
+		return p, err
+	}
+	o.All = withHomes(o.All)
+	return intake.Rooms(ctx, s, table, o)
+}
+
 func planRooms(t testing.TB, s store, text string, o intake.RoomOptions) *intake.Plan {
 	t.Helper()
-	p, err := intake.Rooms(context.Background(), s, read(t, text), o)
+	p, err := planInHomes(context.Background(), s, read(t, text), o)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -72,7 +82,7 @@ func TestImportRooms(t *testing.T) {
 		t.Fatal("the plan changed something")
 	}
 	want := map[int]string{
-		4: "£117.72 a week is over the rent cap for Guildford. The cap is £117.71 a week, which is 90% of an estimated average rent of £130.79 (Local Housing Allowance as set on 31 January 2024, from rents up to September 2023, based on 106 rents). Enter a rent of £117.71 or less. If the cap seems too low for your area, ask your coordinator, who can change it. If this room is not in someone’s home, add a column called “Supply” and enter “university” or “trust”.",
+		4: "£117.72 a week is over the rent cap for Guildford. The cap is £117.71 a week, which is 90% of an estimated average rent of £130.79 (Local Housing Allowance as set on 31 January 2024, from rents up to September 2023, based on 106 rents). Enter a rent of £117.71 or less. If the cap seems too low for your area, ask your coordinator, who can change it.",
 		5: "The rent is missing. Enter the weekly rent in pounds.",
 		7: "The reference Q1 is already used on line 3. Enter a different reference for each room.",
 	}

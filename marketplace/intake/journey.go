@@ -142,7 +142,7 @@ func (r *arrivalReader) member(role marketplace.TeamRole, org string) marketplac
 	if _, flag := written.YesNo(m.Name); m.Name == "" || flag {
 		return marketplace.TeamMember{}
 	}
-	contacts := []string{r.answer(field + ":contact"), written.Telephone(r.answer(field + ":phone")), r.answer(field + ":email")}
+	contacts := []string{r.localNumber(r.answer(field + ":contact")), r.localNumber(written.Telephone(r.answer(field + ":phone"))), r.answer(field + ":email")}
 	m.Contact = strings.Join(slices.DeleteFunc(contacts, func(s string) bool { return s == "" || written.SpoiltNumber(s) }), ", ")
 	if role > marketplace.TeamPastoral {
 		return m

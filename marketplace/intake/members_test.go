@@ -90,7 +90,7 @@ func TestARoomsTitleAndAddress(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			o := intake.RoomsBy(ref)
 			o.Org = "RA2"
-			p, err := intake.Rooms(t.Context(), store{markettest.NewWorld(t).Founder}, read(t, tc.list+"\n"), o)
+			p, err := planInHomes(t.Context(), store{markettest.NewWorld(t).Founder}, read(t, tc.list+"\n"), o)
 			expect.NoError(t, err)
 			expect.Len(t, p.Commands, 1, p.Rejected)
 			room := p.Commands[0].(marketplace.ImportRoom)

@@ -19,10 +19,13 @@ type OtherName struct {
 // Field returns the field of [Answers.All] that answers [AskSamePerson] for this row only.
 func (o OtherName) Field() string { return AskSamePerson + ":" + strconv.Itoa(o.Line) }
 
+// askedOfRows are the questions that can have an answer for each line.
+var askedOfRows = []string{AskSamePerson, AskSameRoom, AskSameEvent, AskMoved, AskGoBack}
+
 // WithoutLine returns a field of [Answers.All] without the line that [OtherName.Field] or [OtherRoom.Field] adds.
 func WithoutLine(field string) string {
 	question, line, _ := strings.Cut(field, ":")
-	if _, err := strconv.Atoi(line); err == nil && slices.Contains([]string{AskSamePerson, AskSameRoom, AskSameEvent, AskMoved}, question) {
+	if _, err := strconv.Atoi(line); err == nil && slices.Contains(askedOfRows, question) {
 		return question
 	}
 	return field

@@ -29,6 +29,7 @@ type person struct {
 	org       string
 	reference string // as the list gave it
 	nobody    bool   // there are no identifying values
+	anyDay    bool   // the row has no landing
 
 	line   int    // of a row
 	name   string // as that row gives it
@@ -125,7 +126,7 @@ func (p *person) sameContact(o *person) bool {
 }
 
 func (p *person) within(o *person, days int) bool {
-	return p.at-o.at <= marketplace.Date(days) && o.at-p.at <= marketplace.Date(days)
+	return p.anyDay || p.at-o.at <= marketplace.Date(days) && o.at-p.at <= marketplace.Date(days)
 }
 
 // names returns a name's lookup keys: each pair of its words, so that a middle name may be missing, or its only word.
@@ -158,6 +159,7 @@ type arrivalIndex struct {
 	former map[string][]int // the names of records that were joined, or that others were joined to
 	keptAs map[int]int      // for a record that was joined, the one that stays
 	erased []int
+	byLine map[int]int // the record that each row has matched
 
 	fromStays func(arrival marketplace.ID) bool // see onlyFromStays
 	isSame    func(known int, p *person) bool   // see byOtherName
@@ -191,7 +193,7 @@ func indexArrivals(known []marketplace.KnownArrival) *arrivalIndex {
 	d := &arrivalIndex{
 		known: known, who: make([]person, len(known)), taken: make([]bool, len(known)),
 		keys: map[[16]byte]int{}, emails: map[string]int{}, phones: map[string]int{}, names: map[string][]int{}, former: map[string][]int{},
-		keptAs: followJoins(known), ids: map[string]int{},
+		keptAs: followJoins(known), ids: map[string]int{}, byLine: map[int]int{},
 	}
 	for i := range known {
 		k := &known[i]

@@ -35,6 +35,14 @@ func (l lister) KnownArrivals(context.Context) ([]marketplace.KnownArrival, erro
 	return all, nil
 }
 
+func (lister) ArrivalDetail(context.Context, marketplace.ID) (marketplace.ArrivalDetail, error) {
+	return marketplace.ArrivalDetail{}, nil
+}
+
+func (lister) Journey(context.Context, marketplace.ID) (marketplace.Journey, error) {
+	return marketplace.Journey{}, nil
+}
+
 func (l lister) Rooms(context.Context, marketplace.RoomFilter) ([]marketplace.RoomRow, error) {
 	var all []marketplace.RoomRow
 	for _, id := range l.w.RoomIDs() {

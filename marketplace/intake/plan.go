@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/feature/giveaway"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/reimport"
@@ -49,6 +50,9 @@ type Plan struct {
 	OtherEvents []OtherEvent // the same
 
 	OtherAddresses []OtherAddress // the same
+	OlderValues    []OlderValues  // the same
+
+	Reminders []diary.Add // about guests who may no longer come as planned; Apply saves them
 
 	unpublished []int                            // the columns of notes that are not read
 	newHosts    map[int]bool                     // the lines whose host can be added or corrected
@@ -58,6 +62,9 @@ type Plan struct {
 	requests    int                              // in the dry run; see leavesRequest
 	hostList    *hostList                        // nil unless a list of rooms names hosts
 	withheld    map[int]string                   // the private details in each line
+	untyped     map[int]bool                     // the lines that would add a room without a host or type
+	hasTypes    bool                             // some other line has one of those
+	arrivals    *arrivalIndex                    // nil until a row has been looked up
 	replan      func(context.Context) (*Plan, error)
 
 	table   *Table
@@ -165,6 +172,7 @@ type row struct {
 	formerKeys [][16]byte // see reader
 
 	askedIfMoved bool     // see askIfMoved
+	goesBack     bool     // see askIfGoesBack
 	newerChecks  bool     // than its room has
 	unanswered   []string // the questions about its room
 	followUps    []followUp
@@ -211,7 +219,7 @@ func (p *Plan) gather(ctx context.Context, store Doer, one string, read func(*Ro
 	if rows, err = p.dropOldValues(ctx, store, rows); err != nil {
 		return err
 	}
-	if err := p.try(ctx, store, rows); err != nil {
+	if err := p.try(ctx, store, p.withTypes(rows)); err != nil {
 		return err
 	}
 	if !p.table.emailed { // which has no columns to fill in
@@ -391,10 +399,13 @@ func (p *Plan) sort(r *row, result outcome) {
 	if r.remark != "" {
 		p.remark(r.source, r.remark)
 	}
-	if result.err == nil {
+	if result.err == nil && !r.goesBack {
 		p.askAboutFollowUps(r)
 	}
 	switch {
+	case r.goesBack:
+		p.rejectGoingBack(r)
+		return
 	case result.err != nil:
 		p.NoCap = p.NoCap || r.noCap
 		p.NeedsHomesOnly = p.NeedsHomesOnly || r.dear

@@ -8,6 +8,7 @@ import (
 
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/intake"
 )
 
 const (
@@ -47,6 +48,7 @@ func TestSortingAListSwapsNoHomes(t *testing.T) {
 		w.bring("hosts", "list.csv", lettings+acacia+mill)
 		p := w.preview("hosts", lettings+start+"3 Oak Road,80,\n"+mill+acacia)
 		expect.Equal(t, []int{p.New, p.Updated, p.Unchanged}, []int{1, 0, 2}, start)
+		w.all = map[string]string{intake.AskSameRoom: "no"}
 		expect.Equal(t, w.preview("hosts", lettings+start+"3 Oak Road,80,").New, 1, start)
 		room := must(w.here.RoomDetail(t.Context(), w.rooms()[1].Room))(w)
 		expect.Equal(t, room.Title+"; "+room.Address, "Room B, GU1; 27 Mill Lane, GU1 1XX")

@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/directory"
+	"settle.example/settle/marketplace/intake"
 )
 
 // editableCell is a cell of a list whose value can also be read and changed in Settle.
@@ -34,6 +35,7 @@ func TestImportingAgainChangesOnlyWhatChangedInTheList(t *testing.T) {
 	for seed := range expect.Rounds(uint64(40)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			w, r := newTrust(t), rand.New(rand.NewPCG(seed, 45))
+			w.all = map[string]string{intake.AskGoBack: "yes"} // no list here is an old copy
 			for _, list := range []editableList{editableForm(), editableRooms(), editableArrivals(), editableDirectory()} {
 				list.play(w, r)
 			}

@@ -17,6 +17,8 @@ type Lister interface {
 	KnownArrivals(ctx context.Context) ([]marketplace.KnownArrival, error)
 	Rooms(ctx context.Context, f marketplace.RoomFilter) ([]marketplace.RoomRow, error)
 	Offers(ctx context.Context, f marketplace.OfferFilter) ([]marketplace.OfferRow, error)
+	ArrivalDetail(ctx context.Context, id marketplace.ID) (marketplace.ArrivalDetail, error)
+	Journey(ctx context.Context, id marketplace.ID) (marketplace.Journey, error)
 }
 
 // recognise matches rows to stored records and sets the ids in their commands. It returns the rows for the dry run.
@@ -36,6 +38,7 @@ func (p *Plan) recognise(ctx context.Context, store Doer, rows []row) ([]row, er
 			return nil, err
 		}
 		d := indexArrivals(known)
+		p.arrivals = d
 		d.fromStays = func(arrival marketplace.ID) (only bool) {
 			err = cmp.Or(err, inspect(ctx, store, func(v marketplace.View) error {
 				only = onlyFromStays(v, p.memory, arrival)
@@ -89,6 +92,7 @@ func (p *Plan) recogniseArrivals(d *arrivalIndex, others *otherTrusts, rows []ro
 			}
 			if ok && !d.taken[k] {
 				d.taken[k], found[i], record[i] = true, true, k
+				d.byLine[people[i].line] = k
 				c := rows[i].command.(marketplace.ImportArrival)
 				c.Arrival = known[k].Arrival
 				if known[d.keptOf(k)].Org == people[i].oldOrg {

@@ -36,9 +36,9 @@ func TestEveryMissingColumnIsNamedAtOnce(t *testing.T) {
 	} {
 		expect.Contains(t, fmt.Sprint(p.Cautions), "“"+heading+"”")
 	}
-	expect.Equal(t, fmt.Sprint(p.Asks), "[shared_space furnished consents supply]")
+	expect.Equal(t, fmt.Sprint(p.Asks), "[shared_space furnished consents]")
 	p = newTrust(t).preview("rooms", "Ref,Postcode,Weekly rent,Permission to let\nR1,GU2 7XX,90,No\nR2,GU2 7XX,90,")
-	expect.Equal(t, fmt.Sprint(p.Asks), "[shared_space furnished supply]")
+	expect.Equal(t, fmt.Sprint(p.Asks), "[shared_space furnished]")
 }
 
 func TestAnswersForAllRowsCompleteARoom(t *testing.T) {

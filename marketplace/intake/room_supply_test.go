@@ -1,30 +1,55 @@
 package intake_test
 
 import (
-	"fmt"
 	"slices"
-	"strings"
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/intake"
 )
 
-func TestRoomsWithNoHostsAndNoTypeAreAskedAbout(t *testing.T) {
-	const bare = "Room,Postcode,Weekly rent\nAttic,GU2 7XX,90"
-	for list, want := range map[string]bool{
-		bare: true,
-		"Room,Postcode,Weekly rent,Supply\nAttic,GU2 7XX,90,":                        true,
-		"Room,Postcode,Weekly rent,Supply\nAttic,GU2 7XX,90,trust":                   false,
-		"Room,Postcode,Weekly rent,Supply\nAttic,GU2 7XX,90,home":                    false,
-		"Room,Postcode,Weekly rent,Host\nAttic,GU2 7XX,90,Nora Field":                false,
-		"Room,Postcode,Weekly rent,Type of home\nAttic,GU2 7XX,90,Student residence": false,
-	} {
-		p := newTrust(t).preview("rooms", list)
-		expect.Equal(t, slices.Contains(p.Asks, intake.AskSupply), want, list)
-		expect.Equal(t, strings.Contains(fmt.Sprint(p.Cautions), "as staff homes"), want, list)
-	}
+const bareRoom = "Room,Postcode,Weekly rent\nAttic,GU2 7XX,90"
+
+func TestARoomWithNoHostNeedsAType(t *testing.T) {
 	w := newTrust(t)
-	w.bring("rooms", "a", bare)
-	expect.Equal(t, slices.Contains(w.preview("rooms", bare).Asks, intake.AskSupply), false, "a listed room’s type cannot change")
+	w.givesNoType = true
+	for list, want := range map[string]struct {
+		rejected int
+		asks     bool
+	}{
+		bareRoom: {1, true},
+		"Room,Postcode,Weekly rent,Supply\nAttic,GU2 7XX,90,":                           {1, true},
+		"Room,Postcode,Weekly rent,Supply\nAttic,GU2 7XX,90,Studio":                     {1, true},
+		"Room,Postcode,Weekly rent,Supply\nAttic,GU2 7XX,90,trust":                      {},
+		"Room,Postcode,Weekly rent,Supply\nAttic,GU2 7XX,90,home":                       {},
+		"Room,Postcode,Weekly rent,Host\nAttic,GU2 7XX,90,Nora Field":                   {},
+		"Room,Postcode,Weekly rent,Type of home\nAttic,GU2 7XX,90,Student residence":    {},
+		"Room,Postcode,Weekly rent,Host\nAttic,GU2 7XX,90,Nora Field\nLoft,GU1 1XX,90,": {1, false},
+		"Room,Postcode,Weekly rent,Supply\nAttic,GU2 7XX,90,trust\nLoft,GU1 1XX,90,":    {1, false},
+	} {
+		p := w.preview("rooms", list)
+		expect.Len(t, p.Rejected, want.rejected, list)
+		expect.Equal(t, slices.Contains(p.Asks, intake.AskSupply), want.asks, list)
+	}
+}
+
+func TestAListedRoomIsNotAskedForItsTypeAgain(t *testing.T) {
+	w := newTrust(t)
+	w.givesNoType, w.all = true, map[string]string{intake.AskSupply: "trust"}
+	w.bring("rooms", "a", bareRoom)
+	w.all = nil
+	expect.Equal(t, w.preview("rooms", bareRoom).Result(), intake.Result{Unchanged: 1})
+	expect.Equal(t, only(w, w.rooms()).Supply, m.SupplyTrust)
+}
+
+func TestUndoingAnImportLetsItsRoomsHaveAnotherType(t *testing.T) {
+	w := newTrust(t)
+	w.bring("rooms", "a", bareRoom)
+	w.undo()
+	w.all = map[string]string{intake.AskSupply: "trust"}
+	w.bring("rooms", "a", bareRoom)
+	w.bring("rooms", "a", bareRoom)
+	live := slices.DeleteFunc(w.rooms(), func(r m.RoomRow) bool { return r.State != m.RoomLive })
+	expect.Equal(t, only(w, live).Supply, m.SupplyTrust)
 }

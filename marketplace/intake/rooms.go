@@ -90,7 +90,7 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 	p.isOwnExport = len(own) > 0
 	var takeWomen []int
 	hostNames := map[int]string{}
-	assumesHomes, hasHosts := false, false
+	p.untyped = map[int]bool{}
 	alike, postcodes, byHost, keptReference := map[string]int{}, map[string]bool{}, false, false
 	err = p.gather(ctx, store, "room", func(source *Row) (*reader, marketplace.Command, [16]byte) {
 		r := newReader(t, read, RoomColumns, source)
@@ -109,8 +109,11 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 			return &r, c, c.Facts.Import
 		}
 		known := hosts != nil && hosts.link(&r, &c, o.Source, offered)
-		assumesHomes = assumesHomes || c.Facts.Supply == marketplace.SupplyHome
-		hasHosts = hasHosts || c.InHome || !c.Owner.IsZero()
+		if c.Owner.IsZero() && !r.gainsHost && r.hostName() == "" && !r.saysType(c.Facts.Supply) {
+			p.untyped[source.Line] = true
+		} else if r.leftOut == "" {
+			p.hasTypes = true
+		}
 		if !c.Owner.IsZero() || r.gainsHost {
 			r.followUps = append(r.hostChecks(c.Owner, policy.Host), r.followUps...)
 		}
@@ -120,6 +123,9 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 		}
 		if c.Facts.Features.Has(marketplace.WomenGuests) {
 			takeWomen = append(takeWomen, source.Line)
+		}
+		if why := o.hosts.heldBack(source.Line); why != "" {
+			r.fail("phone", "%s", why)
 		}
 		hasReference := c.Reference != ""
 		if hosts != nil && hosts.isAnswerID(&r, &c) && (known || !c.Owner.IsZero()) {
@@ -177,10 +183,6 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 	}
 	blocked.remarks(p)
 	p.askMonthly()
-	if assumesHomes && !hasHosts && !read.says(AskSupply) && p.New > 0 { // a listed room's type never changes
-		p.ask(AskSupply)
-		p.caution("Your list has no hosts and no type of room. Unless you choose a type, reports will count these rooms as staff homes.")
-	}
 	p.noteDrafts(hostNames)
 	if len(takeWomen) > 0 {
 		p.caution("Your list says that some rooms are for women (%s), so their listings will say “Women guests only”. "+
@@ -363,6 +365,29 @@ func (r *reader) supply() marketplace.Supply {
 		r.fail("supply", "%q is not a type of accommodation. Enter “home”, “university” or “trust”.", short(r.text("supply")))
 	}
 	return supply
+}
+
+// saysType reports whether a row says whose room it is. "Studio" or "Private room" could be in a residence.
+func (r *reader) saysType(supply marketplace.Supply) bool {
+	return supply != marketplace.SupplyHome || r.read.all[AskSupply] != "" ||
+		someonesHome.MatchString(written.Fold(r.text("supply")+" "+r.text("premises")))
+}
+
+// withTypes holds back each new room that has no host or type. A listed room's type never changes.
+func (p *Plan) withTypes(rows []row) []row {
+	return slices.DeleteFunc(rows, func(r row) bool {
+		const reason = "This room has no host and no type. "
+		switch {
+		case !p.untyped[r.source.Line]:
+			return false
+		case p.hasTypes: // one answer for all rows would replace what the others say
+			p.reject(r.source, AskSupply, marketplace.Invalid, reason+"Enter its host, or put “home”, “trust” or “university” in a “Supply” column.")
+		default:
+			p.ask(AskSupply)
+			p.reject(r.source, AskSupply, marketplace.Invalid, reason+"Choose the type of these rooms.")
+		}
+		return true
+	})
 }
 
 var featureColumns = []struct {

@@ -47,6 +47,11 @@ func (p *Plan) planHosts(ctx context.Context, store Doer, a Answers) (*Plan, err
 			m[ofPerson] = i
 		}
 	}
+	for field, answer := range a.All {
+		if WithoutLine(field) == AskGoBack {
+			all[field] = answer
+		}
+	}
 	a.All, a.Columns = all, nil
 	return planPeople(ctx, store, &t, m, a, p.knownHosts)
 }
@@ -65,7 +70,12 @@ func (p *Plan) takeHosts(hosts *Plan) {
 		}
 	}
 	for _, r := range hosts.Rejected {
-		p.Remarks = append(p.Remarks, Remark{r.Line, r.Reason})
+		if hosts.heldBack(r.Line) == "" {
+			p.Remarks = append(p.Remarks, Remark{r.Line, r.Reason})
+		}
+	}
+	if p.OlderValues = append(p.OlderValues, hosts.OlderValues...); slices.Contains(hosts.Asks, AskGoBack) {
+		p.ask(AskGoBack)
 	}
 }
 

@@ -59,7 +59,7 @@ func (o *office) plan(t *testing.T, kind string, data []byte) (*intake.Plan, err
 	if options.Answers = o.answers; kind == "unavailable" {
 		options.Unavailable, table = table, read(t, "Ref,Postcode,Rent pw\nQ1,GU2,90\n")
 	}
-	return intake.Rooms(t.Context(), o.store, table, options)
+	return planInHomes(t.Context(), o.store, table, options)
 }
 
 // outcome returns the records that a list gives, in short, and all that the import says.

@@ -2,7 +2,6 @@ package intake
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strconv"
 
@@ -46,14 +45,11 @@ func (p *Plan) askIfSameEvents(d *directory.Directory, readers []*directoryReade
 		case "yes":
 			r.stored = missing[i]
 			missing = slices.Delete(missing, i, i+1)
-		case SameRoomAsk:
+		default:
+			p.ask(AskSameEvent)
 			p.reject(r.row, "title", marketplace.Refused, "This may be the same event as the one on "+other.Known.Long()+". "+
 				"Choose whether to move it or add a new event.")
 			continue
-		default:
-			p.ask(AskSameEvent)
-			p.remark(r.row, fmt.Sprintf("“%s” is already in the directory for %s. "+
-				"If it has moved, remove that entry, so that guests are not invited twice.", other.Name, other.Known.Long()))
 		}
 		kept = append(kept, r)
 	}

@@ -3,7 +3,6 @@ package intake
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 	"strconv"
 
@@ -11,11 +10,8 @@ import (
 )
 
 // AskSameRoom is the field of Answers.All that says whether a row corrects one of its host's rooms that is not in the
-// list: "yes" or "no". With no answer the row is added, with a warning. [SameRoomAsk] holds it back instead.
+// list: "yes" or "no". With no answer the row is rejected.
 const AskSameRoom = "same_room"
-
-// SameRoomAsk is the answer of a user who can be asked about each row.
-const SameRoomAsk = "ask"
 
 // OtherRoom is a row that would add a room, although its host has one there that no row has matched.
 type OtherRoom struct {
@@ -28,15 +24,27 @@ func (o OtherRoom) Field() string { return AskSameRoom + ":" + strconv.Itoa(o.Li
 
 // askIfSameRooms follows all matching. It guesses nothing, because a wrong match would send a guest to another house.
 func (p *Plan) askIfSameRooms(ctx context.Context, store Doer, rows []row) ([]row, error) {
-	l := p.hostList
-	if l == nil || len(l.rooms) == 0 {
+	here, ok := store.(Lister)
+	if !ok || p.one != "room" {
 		return rows, nil
 	}
-	adding, err := l.leaveUnmatched(ctx, store, rows)
+	l := cmp.Or(p.hostList, &hostList{})
+	adding, matched, err := addingRooms(ctx, store, rows)
+	if err == nil && p.hostList == nil && slices.ContainsFunc(adding, func(r *row) bool { return r.isOnlyTitled() }) {
+		l.rooms, err = here.Rooms(ctx, marketplace.RoomFilter{})
+	}
+	l.rooms = slices.DeleteFunc(l.rooms, func(r marketplace.RoomRow) bool { return matched[r.Room] })
+	continuesList := p.memory.Seen() || len(adding) < len(rows)
 	heldBack := map[*Row]bool{}
 	for _, r := range adding {
 		c := r.command.(marketplace.ImportRoom)
-		i := l.likeliestRoom(&c)
+		theirs := ownedBy(c, c.HostName, c.Email)
+		if r.isOnlyTitled() && continuesList {
+			theirs = func(room marketplace.RoomRow) bool {
+				return room.HostOrg == c.Facts.HostOrg && room.Ref == "" && cmp.Or(room.Host, room.Owner).IsZero() && room.ListedHost+room.Email == ""
+			}
+		}
+		i := l.likeliestRoom(&c, theirs)
 		if i < 0 {
 			continue
 		}
@@ -49,21 +57,24 @@ func (p *Plan) askIfSameRooms(ctx context.Context, store Doer, rows []row) ([]ro
 		case "yes":
 			c.Room, c.New = room.Room, false
 			r.command, l.rooms = c, slices.Delete(l.rooms, i, i+1)
-		case SameRoomAsk:
+		default:
 			heldBack[r.source] = true
 			p.reject(r.source, "title", marketplace.Refused, "This may be the same room as “"+other.Known+"”. Choose whether to correct it or add a new room.")
-		default:
 			p.ask(AskSameRoom)
-			p.remark(r.source, fmt.Sprintf("“%s” may be a duplicate of the same host’s “%s”, which is already in Settle. "+
-				"If it is the same room, undo this import or join the 2 listings, so that the bed is not booked twice.", other.Title, other.Known))
 		}
 	}
 	return slices.DeleteFunc(rows, func(r row) bool { return heldBack[r.source] }), err
 }
 
-// leaveUnmatched drops the stored rooms that a row is about, and returns the rows that would add one.
-func (l *hostList) leaveUnmatched(ctx context.Context, store Doer, rows []row) (adding []*row, _ error) {
-	matched := map[marketplace.ID]bool{}
+// isOnlyTitled reports whether a row's room has neither a host nor a reference to be known by.
+func (r *row) isOnlyTitled() bool {
+	c := r.command.(marketplace.ImportRoom)
+	return c.Owner.IsZero() && !r.gainsHost && c.Reference+c.HostName+c.Email == ""
+}
+
+// addingRooms returns the rows that would add a room, and the stored rooms that the others are about.
+func addingRooms(ctx context.Context, store Doer, rows []row) (adding []*row, matched map[marketplace.ID]bool, _ error) {
+	matched = map[marketplace.ID]bool{}
 	err := inspect(ctx, store, func(v marketplace.View) (err error) {
 		for i := 0; i < len(rows) && err == nil; i++ {
 			c := rows[i].command.(marketplace.ImportRoom)
@@ -76,14 +87,12 @@ func (l *hostList) leaveUnmatched(ctx context.Context, store Doer, rows []row) (
 		}
 		return err
 	})
-	l.rooms = slices.DeleteFunc(l.rooms, func(r marketplace.RoomRow) bool { return matched[r.Room] })
-	return adding, err
+	return adding, matched, err
 }
 
-// likeliestRoom returns the place of the host's room in that district that shares most words with a row, or -1.
-func (l *hostList) likeliestRoom(c *marketplace.ImportRoom) (best int) {
+// likeliestRoom returns the place of their room in that district that shares most words with a row, or -1.
+func (l *hostList) likeliestRoom(c *marketplace.ImportRoom, theirs func(marketplace.RoomRow) bool) (best int) {
 	best, most := -1, -1
-	theirs := ownedBy(*c, c.HostName, c.Email)
 	for i, r := range l.rooms {
 		if r.Outcode != c.Facts.Outcode || r.State == marketplace.RoomRetired || !theirs(r) {
 			continue

@@ -71,7 +71,7 @@ func understood(t *testing.T, name string, data []byte) string {
 	case "rooms":
 		o := intake.RoomsBy(ref)
 		o.Answers = answers
-		p, err = intake.Rooms(context.Background(), store{w.Founder}, table, o)
+		p, err = planInHomes(context.Background(), store{w.Founder}, table, o)
 	case "offers":
 		_, s, members := volunteers(t)
 		o := intake.OffersBy(ref, members)

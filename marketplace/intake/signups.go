@@ -41,12 +41,14 @@ func PlanSignUps(ctx context.Context, store Doer, t *Table, m Mapping, a Answers
 		}
 		s.RoomsProblem = err
 	}
-	if s.Rooms != nil {
-		s.People.Asks = s.Rooms.Asks // the answers are given for the whole form
-	}
 	if listsOffers(Understand(t, OfferColumns, s.answersFor("trust_ods", "volunteer"))) {
 		if s.Offers, err = s.planOffers(ctx, store, s.People.people); err != nil {
 			return nil, err
+		}
+	}
+	for _, part := range s.plans()[1:] {
+		for _, field := range part.Asks {
+			s.People.ask(field) // the answers are given for the whole form
 		}
 	}
 	if t.emailed {
@@ -84,7 +86,7 @@ func (s *SignUps) answersFor(org, name string) Answers {
 		a.All[field] = s.answers.All[field]
 	}
 	for field, answer := range s.answers.All {
-		if WithoutLine(field) == AskMoved {
+		if slices.Contains(askedOfRows, WithoutLine(field)) {
 			a.All[field] = answer
 		}
 	}

@@ -11,11 +11,12 @@ import (
 )
 
 const (
-	endedPhrases = `withdrawn|withdrew|withdrawal|withdraw|cancell?ed|declined|said no|rejected|refused|rescinded|revoked|resigned|` +
+	withdrawnPhrases = `withdrawn|withdrew|withdrawal|withdraw|cancell?ed|declined|said no|rejected|refused|rescinded|revoked|resigned|` +
 		`(dropped|drop|pulled) out|not (coming|joining|proceeding|travelling|arriving|starting)|no show|did not (arrive|travel)|` +
-		`no longer (coming|joining|available|required|needed|volunteering|hosting|interested)|unsuccessful|` +
-		`duplicate|deleted|removed|archived|inactive|retired|delisted|do not (use|import)`
-	doubtfulPhrases = `on hold|hold|deferred|postponed|delayed|paused|suspended|failed|closed|left|leaver|dna|void|` +
+		`no longer (coming|joining|available|required|needed|volunteering|hosting|interested)|unsuccessful`
+	endedPhrases     = withdrawnPhrases + `|duplicate|deleted|removed|archived|inactive|retired|delisted|do not (use|import)`
+	postponedPhrases = `on hold|hold|deferred|postponed|delayed|paused|suspended`
+	doubtfulPhrases  = postponedPhrases + `|failed|closed|left|leaver|dna|void|` +
 		`w ?d|wdn|w ?drawn|canx|cxl|` +
 		`let|occupied|unavailable|not available|not active|out of (use|service)|maintenance|refurbishment|sold|on leave`
 )
@@ -113,12 +114,17 @@ func (s *screener) screen(r *Row) (mark string, leaveOut bool) {
 	return mark, mark != "" && answer != MarkedImport && (certain || answer == MarkedSkip)
 }
 
-func (s *screener) markOf(r *Row) (mark string, certain bool) {
+// reach notes the section that a row is in.
+func (s *screener) reach(r *Row) {
 	for ; s.next < len(s.t.LeftOut) && s.t.LeftOut[s.next].Line < r.Line; s.next++ {
 		if l := s.t.LeftOut[s.next]; l.Why == whyOneCell {
 			s.section = short(l.Text)
 		}
 	}
+}
+
+func (s *screener) markOf(r *Row) (mark string, certain bool) {
+	s.reach(r)
 	switch {
 	case s.crossedOut(r):
 		return "is crossed out", true
@@ -167,6 +173,66 @@ func (s *screener) status(role statusRole, cell string) (marked, certain bool) {
 	// Dates of a room are in the list because it is let or closed.
 	marked = mentionsEnd(cell) || doubtful.MatchString(said) && said != "to let" && !s.read.Mapping.has("to") && !s.read.Mapping.has("to:last")
 	return marked, marked && ended.MatchString(said) && !strings.Contains(cell, "?") && !hasWord(strings.Fields(said), reversalWords)
+}
+
+// The kinds of [setback].
+const withdrawn, postponed = "withdrawn", "postponed"
+
+const aboutGuest = `^((offer|candidate|applicant|application|visa|start|arrival|date|travel|she|he|they|has|have|is|been|put|\d+) )*`
+
+var (
+	saysWithdrawn = regexp.MustCompile(aboutGuest + `(` + withdrawnPhrases + `|w ?d|wdn|w drawn|canx|cxl)\b`)
+	saysPostponed = regexp.MustCompile(aboutGuest + `(` + postponedPhrases + `)\b`)
+	saysUnsettled = regexp.MustCompile(`(?i)\b(tb[acd]|` + withdrawnPhrases + `|` + postponedPhrases + `)\b`)
+	setbackWords  = wordSet(written.Fold(withdrawnPhrases+" "+postponedPhrases) + " cancelled canceled w wd wdn canx cxl")
+	liftedWords   = wordSet("lifted ended resolved")
+)
+
+// setbackIn returns what a row plainly says of a guest who is not coming as planned. Rows must be given in order.
+func (s *screener) setbackIn(r *Row) (kind, said string) {
+	s.reach(r)
+	if s.crossedOut(r) && s.read.all[AskMarked] != MarkedImport {
+		return withdrawn, "is crossed out"
+	}
+	kind, said = setbackOf(s.section), "is listed under “"+s.section+"”"
+	for i, role := range s.roles {
+		if r.Cells[i] == "" || role == noStatus || r.markup.StrikeOf(i) == spreadsheet.WhollyStruck {
+			continue
+		}
+		if found := s.setbackInCell(i, r.Cells[i]); found != "" && kind != withdrawn {
+			kind, said = found, fmt.Sprintf("is marked “%s” in %s", short(r.Cells[i]), s.t.columnName(i))
+		}
+	}
+	return kind, said
+}
+
+func (s *screener) setbackInCell(column int, cell string) string {
+	role, heading := s.roles[column], s.read.Columns[column].Heading
+	yes, answered := written.YesNo(cell)
+	switch {
+	case role == nameStatus:
+		_, cell = cutRemark(cell)
+	case role == activeFlag && answered && !yes && written.Fold(cell) != "":
+		return withdrawn
+	case (role == endedFlag || role == remarkStatus) && (yes || role == endedFlag && looksLikeData(cell)): // "Deferred?"
+		return setbackOf(strings.TrimSuffix(heading, "?"))
+	case role == remarkStatus && !noteHeading.MatchString(heading): // "Declined" may be about a buddy
+		return ""
+	}
+	return setbackOf(cell)
+}
+
+func setbackOf(text string) string {
+	said := written.Fold(clip(text, maxHeading))
+	switch words := strings.Fields(said); {
+	case !hasWord(words, setbackWords): // which spares most cells the patterns
+	case strings.Contains(text, "?") || hasWord(words, reversalWords) || hasWord(words, liftedWords):
+	case saysWithdrawn.MatchString(said):
+		return withdrawn
+	case saysPostponed.MatchString(said):
+		return postponed
+	}
+	return ""
 }
 
 var (

@@ -106,7 +106,7 @@ func TestUndoRooms(t *testing.T) {
 		t.Helper()
 		w.Later()
 		dates := read(t, "ref,from,to\nQ1,2027-01-05,2027-01-09\n")
-		p, err := intake.Rooms(context.Background(), m, read(t, header+rows), intake.RoomOptions{Unavailable: dates})
+		p, err := planInHomes(context.Background(), m, read(t, header+rows), intake.RoomOptions{Unavailable: dates})
 		expect.NoError(t, err)
 		expect.Len(t, p.Rejected, 0)
 		if _, err := p.Apply(context.Background(), m, nil); err != nil {
@@ -143,7 +143,7 @@ func TestStopAndGoOn(t *testing.T) {
 		for i := range 700 {
 			b.WriteString("Q" + string(rune('A'+i/26%26)) + string(rune('a'+i%26)) + string(rune('0'+i/676)) + ",RA2,GU2,51.23,-0.60,Guildford,110\n")
 		}
-		p, err := intake.Rooms(context.Background(), m, read(t, b.String()), intake.RoomOptions{})
+		p, err := planInHomes(context.Background(), m, read(t, b.String()), intake.RoomOptions{})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -193,7 +193,7 @@ var erasedMembers = map[string]func(*plan){
 		p.equal(p.importRooms(rooms).Accepted, 1)
 		p.do(p.founder, m.ErasePerson{Person: p.roomAt("2 Test").Owner})
 		p.equal(p.importRooms(rooms).Accepted, 0)
-		p.equal(p.importRooms("Ref,Address,Postcode,Rent\nR1,2 Test Row,GU2 7XX,95\nR2,3 Test Row,GU2 7XY,95\n").Accepted, 1)
+		p.equal(p.importRooms("Ref,Address,Postcode,Rent,Supply\nR1,2 Test Row,GU2 7XX,95,home\nR2,3 Test Row,GU2 7XY,95,home\n").Accepted, 1)
 		o := intake.OffersBy(sure(assets.Builtin()), sure(p.founder.Members(p.t.Context())))
 		o.Answers = p.answers()
 		expect.Contains(p.t, fmt.Sprint(sure(intake.Offers(p.t.Context(), p.founder, p.table(offers), o)).LeftOut), "have been erased")

@@ -42,8 +42,8 @@ func TestAHostsNewDatesThatClashWithABookingArePointedOut(t *testing.T) {
 
 func TestAMovedEventIsAskedAbout(t *testing.T) {
 	const list = "Name,Category,Date\nWelcome lunch,event,2037-03-10\nWelcome lunch,event,%s\nWelcome lunch,event,2037-05-26\n"
-	for answer, want := range map[string]struct{ added, moved, heldBack, warned int }{
-		"": {added: 1, warned: 1}, "no": {added: 1}, "yes": {moved: 1}, intake.SameRoomAsk: {heldBack: 1},
+	for answer, want := range map[string]struct{ added, moved, heldBack int }{
+		"": {heldBack: 1}, "no": {added: 1}, "yes": {moved: 1},
 	} {
 		s := found(t, march)
 		expect.Len(t, s.load(imports.Directory, "events.csv", fmt.Sprintf(list, "2037-03-24")).OtherEvents, 0)
@@ -51,11 +51,12 @@ func TestAMovedEventIsAskedAbout(t *testing.T) {
 		p := s.plan(imports.Directory, "events.csv", fmt.Sprintf(list, "2037-03-31"))
 		asked := intake.OtherEvent{Line: 3, Name: "Welcome lunch", Date: m.NewDate(2037, 3, 31), Known: m.NewDate(2037, 3, 24)}
 		expect.Equal(t, p.OtherEvents, []intake.OtherEvent{asked})
-		got := []int{p.New, p.Updated, len(p.Rejected), strings.Count(fmt.Sprint(p.Remarks), "invited twice")}
-		expect.Equal(t, got, []int{want.added, want.moved, want.heldBack, want.warned}, answer)
+		got := []int{p.New, p.Updated, len(p.Rejected)}
+		expect.Equal(t, got, []int{want.added, want.moved, want.heldBack}, answer)
 		must(p.Apply(t.Context(), s.Store, nil))
 		expect.Len(t, must(s.Directory(t.Context(), "RA2")).Own(), 3+want.added, answer)
 		if want.moved > 0 {
+			s.all[intake.AskGoBack] = "yes"
 			expect.Equal(t, s.load(imports.Directory, "events.csv", fmt.Sprintf(list, "2037-03-24")).New, 0, "moving it back")
 		}
 	}

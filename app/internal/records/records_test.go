@@ -163,16 +163,16 @@ func TestACorrectedAddressIsAskedAbout(t *testing.T) {
 	const list = "Host,Email,Title,Postcode,Address,Weekly rent\n" +
 		"Lou Marsh,lou@example.org,Room at 8 Orchard Road,GU1 1XX,8 Orchard Road,90\n" +
 		"Lou Marsh,lou@example.org,Room at 41 %[1]s Road,GU1 2XX,41 %[1]s Road,100\n"
-	for answer, want := range map[string]struct{ added, corrected, heldBack, warned int }{
-		"": {added: 1, warned: 1}, "no": {added: 1}, "yes": {corrected: 1}, intake.SameRoomAsk: {heldBack: 1},
+	for answer, want := range map[string]struct{ added, corrected, heldBack int }{
+		"": {heldBack: 1}, "no": {added: 1}, "yes": {corrected: 1},
 	} {
 		s := found(t, march)
 		s.load(imports.Rooms, "lets.csv", fmt.Sprintf(list, "Chesnut"))
 		s.all = map[string]string{intake.AskSameRoom: answer}
 		p := s.plan(imports.Rooms, "lets.csv", fmt.Sprintf(list, "Chestnut"))
 		expect.Equal(t, p.OtherRooms, []intake.OtherRoom{{Line: 3, Title: "Room at 41 Chestnut Road", Known: "Room at 41 Chesnut Road"}})
-		got := []int{p.New, p.Updated, len(p.Rejected), strings.Count(fmt.Sprint(p.Remarks), "may be a duplicate")}
-		expect.Equal(t, got, []int{want.added, want.corrected, want.heldBack, want.warned}, answer)
+		got := []int{p.New, p.Updated, len(p.Rejected)}
+		expect.Equal(t, got, []int{want.added, want.corrected, want.heldBack}, answer)
 	}
 }
 

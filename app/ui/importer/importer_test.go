@@ -205,12 +205,18 @@ func fieldLabelled(t *testing.T, desk *uitest.Desk, label string) *xwidget.Field
 	return field
 }
 
+func chooseType(t *testing.T, desk *uitest.Desk, supply string) {
+	t.Helper()
+	fieldLabelled(t, desk, "What type of rooms are these?").Control.(*xwidget.RadioGroup).OnChanged(xwidget.Option{Value: supply})
+}
+
 func TestAHallGetsOnePostcodeAndItsRentPeriod(t *testing.T) {
 	desk, w, s := put(t, "rooms")
 	s.(ui.Paster).Pasted("Room,Rent\nB1,390\n")
 	fieldLabelled(t, desk, "Postcode for all rows").Control.(*xwidget.TextField).SetText("GU2 7JG")
 	uitest.Picture(t, desk, "import-missing")
 	uitest.Press(t, desk, "Use for all rows")
+	chooseType(t, desk, "trust")
 	expect.Lacks(t, uitest.Said(desk.Page()), "Set the rent cap")
 	fieldLabelled(t, desk, "Rent period").Control.(*xwidget.Select).OnChanged(xwidget.Option{Value: "month"})
 	uitest.Press(t, desk, "Import 1 room")
@@ -234,12 +240,14 @@ func TestWhatIsLeftOutOrUncertainIsShown(t *testing.T) {
 func TestANamedListKeepsASecondHallSeparate(t *testing.T) {
 	desk, w, s := put(t, "rooms")
 	s.(ui.Paster).Pasted("Room,Postcode,Rent pw\nB1,GU2 7JG,90\nB2,GU2 7JG,90\n")
+	chooseType(t, desk, "trust")
 	uitest.Press(t, desk, "Import 2 rooms")
 	s.(ui.Paster).Pasted("Room,Postcode,Rent pw\nB1,GU2 7XH,80\nB2,GU2 7XH,80\n")
 	uitest.Wants(t, desk.Page(), "2 changed", "Is this the same building?")
 	uitest.Picture(t, desk, "import-hall")
 	fieldLabelled(t, desk, "List name (optional)").Control.(*xwidget.TextField).OnChanged("Elm Court")
 	uitest.Press(t, desk, "Import 2 rooms") // without "Use this name"
+	chooseType(t, desk, "trust")
 	uitest.Wants(t, desk.Page(), "2 new")
 	uitest.Press(t, desk, "Import 2 rooms")
 	expect.Len(t, w.RoomIDs(), 4)
@@ -349,6 +357,7 @@ func TestRoomsAreAskedAboutOnceForEachList(t *testing.T) {
 	const list = "Ref\tPostcode\tWeekly rent\n"
 	desk, _, s := put(t, "rooms")
 	s.(ui.Paster).Pasted(list + "R1\tGU2 7XX\t70")
+	chooseType(t, desk, "home")
 	for _, question := range []string{"Is there shared space?", "Are the rooms furnished?", "Do the hosts have permission to let?"} {
 		uitest.Wants(t, desk.Page(), "Listings stay incomplete")
 		fieldLabelled(t, desk, question).Control.(*xwidget.Select).OnChanged(xwidget.Option{Value: "yes"})
@@ -356,6 +365,7 @@ func TestRoomsAreAskedAboutOnceForEachList(t *testing.T) {
 	uitest.Lacks(t, desk.Page(), "Listings stay incomplete")
 	uitest.Press(t, desk, "Import 1 room")
 	s.(ui.Paster).Pasted(list + "R2\tGU1 3XX\t70")
+	chooseType(t, desk, "home")
 	uitest.Wants(t, desk.Page(), "Listings stay incomplete")
 }
 

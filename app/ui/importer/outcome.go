@@ -160,6 +160,9 @@ func (s *screen) outcome() string {
 	if s.plan.Hosts != nil && s.plan.Hosts.New > 0 {
 		parts = append(parts, xwidget.CountOf(s.plan.Hosts.New, "host", "hosts")+" added")
 	}
+	if n := len(s.plan.Reminders); n > 0 {
+		parts = append(parts, xwidget.CountOf(n, "reminder", "reminders")+" saved")
+	}
 	if n := len(s.plan.LeftOut); n > 0 && !s.isPart {
 		parts = append(parts, xwidget.CountOf(n, "line", "lines")+" left out")
 	}

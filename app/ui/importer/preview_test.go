@@ -31,11 +31,11 @@ func TestEveryRowCanBePreviewedAndTheTimeIsNotCalledADate(t *testing.T) {
 func TestAResidenceIsAskedForItsType(t *testing.T) {
 	desk, _, s := put(t, "rooms")
 	s.(ui.Paster).Pasted("Room\tPostcode\tWeekly rent\nLodge room\tGU2 7XX\t98\n")
-	uitest.Wants(t, desk.Page(), "count these rooms as staff homes")
+	uitest.Wants(t, desk.Page(), "no host and no type")
 	field := uitest.Find(desk.Page(), func(f *xwidget.Field) bool { return f.Label == "What type of rooms are these?" })
-	choose := field.Control.(*xwidget.Select)
+	choose := field.Control.(*xwidget.RadioGroup)
 	expect.Equal(t, choose.Value(), "")
 	choose.OnChanged(xwidget.Option{Value: "trust"})
-	uitest.Lacks(t, desk.Page(), "count these rooms as staff homes", "Do the hosts have permission")
+	uitest.Lacks(t, desk.Page(), "no host and no type", "Do the hosts have permission")
 	uitest.Wants(t, desk.Page(), "What type of rooms are these?")
 }

@@ -30,7 +30,7 @@ func TestThePreviewAsksWhetherARowCorrectsARoom(t *testing.T) {
 	uitest.Press(t, desk, "Import 1 room")
 	paste("Garden")
 	uitest.Lacks(t, desk.Page(), "Import 1 room")
-	question := fieldLabelled(t, desk, "Is “Garden room” (line 2) the same room as “Gardn room”?").Control.(*xwidget.Select)
+	question := fieldLabelled(t, desk, "Is “Garden room” (line 2) the same room as “Gardn room”?").Control.(*xwidget.RadioGroup)
 	question.OnChanged(xwidget.Option{Value: "yes"})
 	uitest.Press(t, desk, "Import 1 room")
 	rooms, err := store.Rooms(t.Context(), m.RoomFilter{})

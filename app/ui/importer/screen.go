@@ -223,11 +223,6 @@ func (s *screen) makePlan() {
 	if s.b.listName = s.typedName; s.kind.Name == imports.Rooms.Name {
 		s.b.answers.All["address"] = s.typedAddress
 	}
-	for _, question := range []string{intake.AskSameRoom, intake.AskSameEvent} {
-		if s.b.answers.All[question] == "" {
-			s.b.answers.All[question] = intake.SameRoomAsk
-		}
-	}
 	if s.b.table.FromEmail() && s.b.answers.All[intake.AskDraft] == "" {
 		s.b.answers.All[intake.AskDraft] = "yes" // so that an offer is only rejected by choice
 	}
@@ -383,6 +378,8 @@ func (s *screen) action() []fyne.CanvasObject {
 		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Primary, "Import all", s.do)}
 	case s.result == nil && s.accepted() > 0:
 		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Primary, "Import "+s.kind.count(s.plan.Accepted()), s.do)}
+	case s.result == nil && s.plan != nil && len(s.plan.Reminders) > 0:
+		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Primary, "Save "+xwidget.CountOf(len(s.plan.Reminders), "reminder", "reminders"), s.do)}
 	}
 	return nil
 }

@@ -20,6 +20,7 @@ const (
 	fieldTurn                      = marketplace.FieldReference // of a change: one more than any that its writer had seen
 	fieldQuotes                    = marketplace.FieldName      // see Quote
 	fieldUndated                   = marketplace.FieldNote      // see Email
+	fieldListed                    = marketplace.FieldTitle     // see FromList
 	fieldNote    marketplace.Field = 228                        // the note that a change is about
 	fieldDue     marketplace.Field = 229
 	fieldOwner   marketplace.Field = 230
@@ -157,14 +158,14 @@ func NewBook(lines []*Line) *Book {
 	return b
 }
 
-// copiesOf returns a thread with any others for its email, which 2 leads may have imported before they shared.
+// copiesOf returns a thread with any others for its email or list, which 2 leads may have imported before they shared.
 func (b *Book) copiesOf(t *thread) []*thread {
-	digest := t.Fields[fieldDigest]
-	if digest == "" {
+	digest, listed := t.Fields[fieldDigest], t.Fields[fieldListed]
+	if digest+listed == "" {
 		return []*thread{t}
 	}
 	return slices.DeleteFunc(slices.Clone(b.byRecord[t.about]), func(other *thread) bool {
-		return other.Org != t.Org || other.Fields[fieldDigest] != digest
+		return other.Org != t.Org || other.Fields[fieldDigest] != digest || other.Fields[fieldListed] != listed
 	})
 }
 

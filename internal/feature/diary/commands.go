@@ -40,6 +40,7 @@ type Add struct {
 	email    Email
 	guestOrg string
 	left     marketplace.ID // see HasLeft
+	listed   string         // see FromList
 }
 
 // Decide implements [marketplace.Command].
@@ -61,7 +62,7 @@ func (c Add) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 				"If it cannot wait, ask another lead or a coordinator to add it.")
 		}
 		text := strings.TrimSpace(strings.ReplaceAll(c.Text, "\r\n", "\n"))
-		if c.quotes != "" && d.hasNote(s, text, c.email) {
+		if c.quotes != "" && d.hasNote(s, text, c.email) || c.listed != "" && d.hasListed(s, c.listed) {
 			return nil, nil
 		}
 		owner := cmp.Or(c.Owner, d.me.Person)
@@ -85,6 +86,9 @@ func (c Add) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 		}
 		if !c.left.IsZero() {
 			content[fieldLeft] = c.left.String()
+		}
+		if c.listed != "" {
+			content[fieldListed] = c.listed
 		}
 		if !c.Due.IsZero() {
 			content[fieldDue] = c.Due.String()

@@ -29,8 +29,9 @@ type Note struct {
 
 	others     []Reader // who an open reminder can be handed to
 	isQuote    bool
-	isRecorded bool // see [HasLeft]
-	stay       Stay // likewise
+	listed     string // see [FromList]
+	isRecorded bool   // see [HasLeft]
+	stay       Stay   // likewise
 }
 
 // Change is something that was done to a reminder.
@@ -48,7 +49,7 @@ func (d *desk) note(t *thread) Note {
 		At: t.Clock.Instant(), Writer: writer, WriterName: d.memberName(writer),
 		Text: t.Fields[fieldText], KeptUntil: t.Until, MayErase: d.mayErase(t.Line), Due: t.due, Done: t.done,
 	}
-	n.isQuote, n.Email = t.Fields[fieldQuotes] != "", t.email()
+	n.isQuote, n.Email, n.listed = t.Fields[fieldQuotes] != "", t.email(), t.Fields[fieldListed]
 	n.Left, n.isRecorded = t.id(fieldLeft), d.isRecorded(t)
 	if !n.Left.IsZero() {
 		n.stay = d.stay(n.Left)
@@ -113,7 +114,7 @@ func (n *Note) Status() string {
 
 // Excerpt returns the start of the text, on one line. A host's own words are not cut, because a condition often comes last.
 func (n *Note) Excerpt() string {
-	if n.isQuote {
+	if n.isQuote || n.listed != "" {
 		return strings.ReplaceAll(n.Text, "\n", " ")
 	}
 	return excerpt(n.Text)

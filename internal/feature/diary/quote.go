@@ -45,13 +45,16 @@ func (d *desk) hasNote(s *subject, text string, email Email) bool {
 	})
 }
 
-// appendOnce leaves out the second copy if 2 leads imported an email before they shared.
+// appendOnce leaves out the second copy if 2 leads imported an email or list before they shared.
 func (d *desk) appendOnce(all []Note, t *thread) []Note {
 	n := d.note(t)
 	same := func(other Note) bool {
+		if n.listed != "" {
+			return other.About == n.About && other.listed == n.listed
+		}
 		return other.About == n.About && other.Email.Digest == n.Email.Digest && written.Fold(other.Text) == written.Fold(n.Text)
 	}
-	if n.isQuote && slices.ContainsFunc(all, same) {
+	if (n.isQuote || n.listed != "") && slices.ContainsFunc(all, same) {
 		return all
 	}
 	return append(all, n)

@@ -88,6 +88,23 @@ func (r *Row) arrivalHistory(kept, id marketplace.ID) ([]*marketplace.Entry, err
 	return slices.Concat(history[:at], standing(r.m, duplicate, refOf), before[max(0, len(before)-1):], history[at:]), nil
 }
 
+// ListedLanding returns the day of landing that an import last gave an arrival, or zero.
+func (r *Row) ListedLanding(id marketplace.ID) (day marketplace.Date, _ error) {
+	history, err := r.history(id)
+	for _, e := range history {
+		if r.m.runOf(e.Ref) == nil {
+			continue
+		}
+		switch f := e.Fact.(type) {
+		case *marketplace.ArrivalRecorded:
+			day = f.Facts.At.Date()
+		case *marketplace.ArrivalChanged:
+			day = f.Facts.At.Date()
+		}
+	}
+	return day, err
+}
+
 func describesArrival(e *marketplace.Entry) bool {
 	switch e.Fact.(type) {
 	case *marketplace.ArrivalRecorded, *marketplace.ArrivalChanged:

@@ -83,25 +83,51 @@ func (t trail) last(cell string) string {
 
 // isOld reports whether a cell has had a value since the row's list last changed it.
 func (r *Row) isOld(steps []step, value string) bool {
+	return slices.ContainsFunc(steps, func(s step) bool { return s.value == value }) && !replacedBy(steps, value, r.Wrote)
+}
+
+// replacedBy reports whether some writer has changed a cell since it last had a value.
+func replacedBy(steps []step, value string, wrote func(marketplace.Ref) bool) bool {
 	for _, s := range slices.Backward(steps) {
 		if s.value == value {
-			return true
+			break
 		}
-		if r.Wrote(s.entry) {
-			return false
+		if wrote(s.entry) {
+			return true
 		}
 	}
 	return false
 }
 
-// keeps reports whether the row's value for a cell would bring back an old one, and then notes the label.
+// keeps reports whether the row's value for a cell would bring back an old one that must stay replaced, and then notes the label.
 func (r *Row) keeps(steps []step, value, current, label string) bool {
-	if value == "" || value == current || !r.isOld(steps, value) {
+	had := slices.ContainsFunc(steps, func(s step) bool { return s.value == value })
+	if value == "" || value == current || !had || r.goesBack(steps, value, label) {
 		return false
 	}
 	r.note(label)
 	r.Unsure = r.Unsure || !slices.ContainsFunc(steps, func(s step) bool { return r.m.runOf(s.entry) != nil })
 	return true
+}
+
+// goesBack reports whether a cell may return to a value that it has had. If a copy of the list replaced the value, only the
+// user can tell an old copy from a real return.
+func (r *Row) goesBack(steps []step, value, label string) bool {
+	mayBeLatest := !r.isOld(steps, value)
+	if mayBeLatest && (r.CorrectsImports || !r.answered.IsZero()) {
+		return true
+	}
+	if !mayBeLatest && !replacedBy(steps, value, r.sharesHeadings) {
+		return false
+	}
+	if !slices.Contains(r.InDoubt, label) {
+		r.InDoubt = append(r.InDoubt, label)
+	}
+	if r.GoBack != marketplace.SwitchKept {
+		return r.GoBack == marketplace.SwitchOn
+	}
+	r.NeedsAnswer = r.NeedsAnswer || mayBeLatest
+	return mayBeLatest
 }
 
 func (r *Row) note(label string) {

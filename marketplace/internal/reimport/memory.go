@@ -3,7 +3,7 @@
 // Nothing from a list is stored twice. A record's history already has every value that it has had, and a
 // [marketplace.ListImported] statement says which of its entries an import wrote. A cell is out of date if the record
 // has had its value at any time since this list last changed that cell. If the list has never changed it, or an earlier
-// version of Settle did the import, the whole history counts.
+// version of Settle did the import, the whole history counts. Any other return to an earlier value needs the user's answer.
 package reimport
 
 import (
@@ -185,6 +185,12 @@ type Row struct {
 	// CorrectsImports lets the row replace what any list of its kind wrote, as if that were its own list.
 	CorrectsImports bool
 
+	// GoBack is the user's answer about InDoubt, the details whose listed values another copy of the list has replaced.
+	GoBack  marketplace.Switch
+	InDoubt []string
+	// NeedsAnswer means that the row still has such values, and must not be saved yet.
+	NeedsAnswer bool
+
 	// Kept names the details that the row would have changed back, such as "phone number".
 	Kept []string
 	// Unsure means that the list may have changed: nothing shows what it said about one of those details before.
@@ -210,6 +216,12 @@ func (r *Row) Wrote(entry marketplace.Ref) bool {
 	run, list := r.m.runOf(entry), r.m.list
 	return run != nil && run.What == list.What &&
 		(r.CorrectsImports || run.Name == list.name || run.Layout == list.layout && (!r.m.seen || !r.answered.IsZero()))
+}
+
+// sharesHeadings reports whether a file with the row's headings wrote an entry, whatever it was called.
+func (r *Row) sharesHeadings(entry marketplace.Ref) bool {
+	run := r.m.runOf(entry)
+	return run != nil && run.What == r.m.list.What && run.Layout == r.m.list.layout
 }
 
 func (r *Row) history(id marketplace.ID) ([]*marketplace.Entry, error) {

@@ -128,7 +128,7 @@ func (r *Row) Offer(id marketplace.ID, c *marketplace.ImportOffer) (staysClosed 
 		return false, nil
 	}
 	answeredSince := r.answered > moved.Clock.Instant() && r.answered <= now
-	c.Reopen = answeredSince || r.m.runOf(moved.Ref).isUndo() || len(t[cellState]) > 0 && !r.isOld(t[cellState], offered)
+	c.Reopen = answeredSince || r.m.runOf(moved.Ref).isUndo() || len(t[cellState]) > 0 && r.goesBack(t[cellState], offered, "offer")
 	return !c.Reopen, nil
 }
 

@@ -1,0 +1,88 @@
+package intake_test
+
+import (
+	"testing"
+
+	"settle.example/settle/internal/feature/diary"
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
+)
+
+const cohortList, ada = "Ref,Name,Arrival date,Status,Notes\nA2,Bea Second,15/05/2027 10:00,,\n", "A1,Ada Obi,"
+
+// withBuddy gives Ada a volunteer. Bea has nothing arranged.
+func withBuddy(t *testing.T) *trust {
+	w := newTrust(t)
+	w.bring("arrivals", "a", cohortList+ada+"10/05/2027 10:00,,")
+	w.bring("form", "form", form+omar+",Buddy")
+	asked := w.do(m.AskVolunteer{Offer: w.offer("Omar Reed", m.OfferBuddy).Offer, Arrival: w.guest("Ada").Arrival})
+	w.do(m.AnswerPairing{Pairing: asked.Began[0], Accept: true})
+	w.swap()
+	return w
+}
+
+type notesQuery struct {
+	about m.ID
+	found []diary.Note
+}
+
+func (q *notesQuery) Decide(v m.View) (_ []m.Draft, err error) {
+	q.found, err = diary.About(v, q.about)
+	return nil, err
+}
+
+func (w *trust) notesAbout(given string) []diary.Note {
+	notes := &notesQuery{about: w.guest(given).Arrival}
+	w.do(notes)
+	return notes.found
+}
+
+func TestOnlyPlainNewsThatAGuestIsNotComingMakesAReminder(t *testing.T) {
+	w := withBuddy(t)
+	for row, want := range map[string]int{
+		ada + "10/05/2027 10:00,Withdrawn,":                                1,
+		ada + "10/05/2027 10:00,On hold,":                                  1,
+		ada + "10/06/2027 10:00,Start date deferred,":                      1,
+		ada + "10/05/2027 10:00,,She withdrew on Monday":                   1,
+		ada + "31/02/2027,Withdrawn,":                                      1,
+		ada + "TBC,,":                                                      1,
+		ada + "June 2027 TBC,,":                                            1,
+		ada + ",,":                                                         1,
+		",Ada Obi,TBC,,":                                                   1,
+		"A1,Ada Obi (withdrawn),10/05/2027 10:00,,":                        1,
+		ada + "10/05/2027 10:00,Stage 4,":                                  0,
+		ada + "10/05/2027 10:00,Duplicate,":                                0,
+		ada + "10/05/2027 10:00,Hold lifted,":                              0,
+		ada + "10/05/2027 10:00,,Flight cancelled":                         0,
+		ada + "31/02/2027,,":                                               0,
+		ada + "#REF!,,":                                                    0,
+		"A9,Cy Third,TBC,,":                                                0,
+		ada + "10/05/2027 10:00,Withdrawn,\n" + ada + "11/05/2027 10:00,,": 0,
+	} {
+		expect.Len(t, w.preview("arrivals", cohortList+row).Reminders, want, row)
+	}
+	expect.Len(t, w.preview("arrivals", "Ref,Name,Arrival date,Status\nA2,Bea Second,15/05/2027 10:00,Withdrawn").Reminders, 0)
+}
+
+func TestTheSameNewsMakesOneReminder(t *testing.T) {
+	w, list := withBuddy(t), cohortList+ada+"TBC,,"
+	w.bring("arrivals", "a", list)
+	w.here, w.other = w.other, w.here // before they have shared
+	w.bring("arrivals", "b", list)
+	w.swap()
+	reminder := only(w, w.notesAbout("Ada"))
+	expect.Equal(t, reminder.Due, m.DateOf(w.now))
+	expect.Contains(t, reminder.Text, "Omar Reed (buddy)")
+
+	w.do(diary.MarkDone{Note: reminder.ID})
+	seen := new(must(w.here.ArrivalDetail(t.Context(), reminder.About))(w)).Seen()
+	seen.Facts.At = m.LandingOn(seen.Facts.At.Date() + 7)
+	w.do(m.ChangeArrival{Arrival: reminder.About, Facts: seen.Facts})
+	w.swap()
+	w.bring("arrivals", "c", list)
+	expect.Equal(t, only(w, w.notesAbout("Ada")).Done, true)
+
+	w.bring("arrivals", "c", cohortList+ada+"20/06/2027 10:00,,")
+	w.bring("arrivals", "c", list)
+	expect.Len(t, diary.Open(w.notesAbout("Ada")), 1, "a second postponement is news")
+}

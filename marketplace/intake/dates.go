@@ -53,6 +53,10 @@ func (r *reader) moment(field string, since time.Time) (m moment, ok bool) {
 	if s == "" {
 		return m, false
 	}
+	if month, isOnlyMonth := strings.CutPrefix(s, spreadsheet.UnshownDay); isOnlyMonth {
+		r.fail(field, "The spreadsheet only shows the month (“%s”). Enter the whole date, in a format that shows the day.", month)
+		return m, false
+	}
 	order := r.orderInRow(field)
 	since = time.Date(since.Year(), since.Month(), since.Day(), 0, 0, 0, 0, time.UTC)
 	var err error
@@ -81,9 +85,6 @@ func (r *reader) moment(field string, since time.Time) (m moment, ok bool) {
 	}
 	if r.markup(field).HiddenTime {
 		r.checkHiddenTime(field, &m)
-	}
-	if month, ok := strings.CutPrefix(s, spreadsheet.UnshownDay); ok {
-		r.warn("The spreadsheet only shows the month (“%s”). Settle has used the first day of that month. Check the date.", month)
 	}
 	if r.read.all[AskDates] == DatesSwapped {
 		if day, real := realDay(s); real && day <= 12 {

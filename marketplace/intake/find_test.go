@@ -40,6 +40,12 @@ func fill(t testing.TB, f *excelize.File, sheet string, rows ...[]any) {
 		if err := f.SetSheetRow(sheet, fmt.Sprintf("A%d", i+1), &row); err != nil {
 			t.Fatal(err)
 		}
+		for column, value := range row { // the library would only show the month of a date on the 1st
+			if at, isDate := value.(time.Time); isDate && at.Day() == 1 {
+				cell, _ := excelize.CoordinatesToCellName(column+1, i+1)
+				look(t, f, sheet, cell, cell, "dd/mm/yyyy hh:mm")
+			}
+		}
 	}
 }
 

@@ -10,7 +10,12 @@ import (
 
 // askToShare requests the second bed of the plan's room from a night of its stay.
 func (p *plan) askToShare(night m.Date) (request m.ID) {
-	add := m.AddGuest{Booking: p.booking, Arrival: arrival(p.t, p.lead, p.c, "RXX"), From: p.dates.From + night}
+	const noon = 12 * 60 * 60
+	sharer := do(p.t, p.lead, m.RecordArrival{
+		Facts:    m.ArrivalFacts{Org: "RXX", Group: "nurse", At: m.InstantOf((p.dates.From + night).Time()) + noon, Airport: "LHR", Nights: 28},
+		Personal: m.Personal{Given: "Adaeze", Family: "Nwosu"},
+	}).Began[0]
+	add := m.AddGuest{Booking: p.booking, Arrival: sharer, From: p.dates.From + night}
 	p.refuses(p.lead, add, "This room sleeps 1 guest")
 	room := sure(p.host.RoomDetail(p.t.Context(), p.room))
 	room.Facts.Guests, room.Facts.GapDays = 2, 2

@@ -193,7 +193,7 @@ func TestOneCarIsAnsweredTogether(t *testing.T) {
 	uitest.Press(t, c.desk, "Accept")
 	input[*xwidget.TextField](c.desk, 0).SetText("0770")
 	expect.Equal(t, submit(c.desk), false)
-	uitest.Wants(t, lastDialog(c.desk).Content, "Enter a phone number")
+	uitest.Wants(t, lastDialog(c.desk).Content, "Enter a whole phone number")
 	input[*xwidget.TextField](c.desk, 0).SetText("07700 900123")
 	expect.Equal(t, submit(c.desk), true)
 	expect.Equal(t, c.states(), "accepted accepted accepted")

@@ -265,13 +265,13 @@ func (b *Booking) Rents() string {
 
 // Rent returns the rent so far.
 func (s *Stay) Rent() Pence {
-	rent, _ := s.cost(s.Slept)
+	rent, _ := s.cost(s.Paid)
 	return rent
 }
 
 // Saving returns the nights slept at the area average, less all the rent.
 func (s *Stay) Saving() Pence {
-	rent, average := s.cost(s.Slept)
+	rent, average := s.cost(s.Paid)
 	return average - rent
 }
 
@@ -349,8 +349,8 @@ func (s *Stay) firstNight() Date {
 	switch {
 	case !s.Began.IsZero():
 		return s.Began
-	case s.Slept.Nights() > 0:
-		return s.Slept.From
+	case s.Paid.Nights() > 0:
+		return s.Paid.From
 	}
 	return s.Planned.From
 }

@@ -102,7 +102,7 @@ func TestMoveBooking(t *testing.T) {
 		}
 		stays := marketplace.StaysOf(m.System(), m.Room(m.room), m.dates.To)
 		expect.Len(t, stays, 1)
-		expect.Equal(t, stays[0].Slept.Nights(), 7)
+		expect.Equal(t, stays[0].Paid.Nights(), 7)
 		m.CheckRefold(1, 5)
 	})
 }

@@ -306,6 +306,6 @@ func (c CorrectBooking) PreviewAfter(v View, first ...Command) (after *Booking, 
 // Counted returns the nights that the booking stands for, as slept or else as booked, and their rent.
 func (b *Booking) Counted(now Instant) (Range, Pence) {
 	nights := b.nightsInUse(now)
-	s := Stay{Week: b.Week, Earlier: b.Earlier, Slept: nights}
+	s := Stay{Week: b.Week, Earlier: b.Earlier, Paid: nights}
 	return nights, s.Rent()
 }

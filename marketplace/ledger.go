@@ -72,7 +72,7 @@ type Stay struct {
 	GuestOrg string
 	Area     string
 	Group    string
-	Slept    Range // the past nights that rent is due for. To count nights, use [Stay.Occupied]
+	Paid     Range // the past nights that rent is due for. To count nights, use [Stay.Occupied]
 	Planned  Range
 	Week     Pence
 	AvgWeek  Pence
@@ -101,7 +101,7 @@ type Stay struct {
 }
 
 // Occupied returns the past nights on which somebody slept in the room.
-func (s *Stay) Occupied() Range { return s.occupied(s.Slept) }
+func (s *Stay) Occupied() Range { return s.occupied(s.Paid) }
 
 func (s *Stay) occupied(nights Range) Range {
 	return some(Range{max(nights.From, s.EmptyUntil), nights.To})
@@ -183,8 +183,8 @@ func SelectStays(stays []Stay, f NightsFilter, sys *System) []Stay {
 			continue
 		}
 		s.Began = s.firstNight()
-		s.Slept, s.Planned = some(s.Slept.Clip(window)), some(s.Planned.Clip(window))
-		if s.Slept.Nights() > 0 || s.Planned.Nights() > 0 {
+		s.Paid, s.Planned = some(s.Paid.Clip(window)), some(s.Planned.Clip(window))
+		if s.Paid.Nights() > 0 || s.Planned.Nights() > 0 {
 			selected = append(selected, s)
 		}
 	}
@@ -270,7 +270,7 @@ func newGrouping(f NightsFilter) grouping {
 }
 
 func (g *grouping) add(s *Stay, host, guest string) {
-	slept, planned := some(s.Slept.Clip(g.window)), some(s.Planned.Clip(g.window))
+	slept, planned := some(s.Paid.Clip(g.window)), some(s.Planned.Clip(g.window))
 	all := Range{min(slept.From, planned.From), max(slept.To, planned.To)}
 	switch {
 	case slept == Range{}:
@@ -447,7 +447,7 @@ func NotedLaterWords(n int, end Date) string {
 }
 
 // StaysOf returns a stay for each booking of the room that has nights, and further stays if another guest's nights
-// interrupt it. Slept is [arrived, left), or runs to the booking's end if no departure is recorded; it never includes
+// interrupt it. Paid is [arrived, left), or runs to the booking's end if no departure is recorded; it never includes
 // tonight. A night counts if the calendar holds it, or if it was noted later and nobody else had the room. Planned is
 // the future nights of bookings that are accepted and not lapsed, confirmed or under way. The average is that of the
 // room's area in the cap version under which the rent was set. Two people in one room count as one night. Empty
@@ -472,7 +472,7 @@ func EachStay(sys *System, r *Room, today Date, take func(*Stay)) {
 		}
 		s = Stay{
 			Booking: b.ID, Room: r.ID, HostOrg: r.Facts.HostOrg, GuestOrg: b.Facts.GuestOrg, Area: b.Area,
-			Slept: slept, Planned: planned, Week: b.Week, People: len(b.Facts.People), Persons: b.Facts.People,
+			Paid: slept, Planned: planned, Week: b.Week, People: len(b.Facts.People), Persons: b.Facts.People,
 			Supply: r.Facts.Supply, Home: r.Facts.Home, HostID: r.HostPerson(), Cap: b.Cap,
 		}
 		if s.Group, s.left = b.StaffGroup(), b.GuestsLeft; len(s.left) > 0 {
@@ -495,7 +495,7 @@ func EachStay(sys *System, r *Room, today Date, take func(*Stay)) {
 		}
 		take(&s)
 		for _, nights := range more {
-			if s.Slept, s.Planned = some(Range{nights.From, min(nights.To, today)}), (Range{}); s.Slept.Nights() > 0 {
+			if s.Paid, s.Planned = some(Range{nights.From, min(nights.To, today)}), (Range{}); s.Paid.Nights() > 0 {
 				take(&s)
 			}
 		}

@@ -17,7 +17,7 @@ func TestADepartureEndsTheNightsBeforeTheCalendarReleasesThem(t *testing.T) {
 	expect.Equal(t, m.Booking(id).Held, m.dates)
 
 	stay := marketplace.StaysOf(m.System(), m.Room(m.room), day(2, 1))[0]
-	expect.Equal(t, stay.Slept, nights(day(12, 7), day(12, 14)))
+	expect.Equal(t, stay.Paid, nights(day(12, 7), day(12, 14)))
 	expect.Equal(t, stay.Rent(), 11000)
 }
 
@@ -29,7 +29,7 @@ func TestNightsThatTheHostTookBackAreNotSlept(t *testing.T) {
 	room, b := *m.Room(m.room), *m.Booking(id)
 	b.State, b.Held.To = marketplace.StateConflict, day(12, 21)
 	room.Bookings = []*marketplace.Booking{&b}
-	expect.Equal(t, marketplace.StaysOf(m.System(), &room, day(2, 1))[0].Slept, nights(day(12, 7), day(12, 21)))
+	expect.Equal(t, marketplace.StaysOf(m.System(), &room, day(2, 1))[0].Paid, nights(day(12, 7), day(12, 21)))
 }
 
 func TestAnAcceptanceIsPlannedUntilItsLastDayEnds(t *testing.T) {

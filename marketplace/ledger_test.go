@@ -41,7 +41,7 @@ func TestStaysOf(t *testing.T) {
 	}
 	s := stay(day(11, 5)) // before the arrival
 	expect.Equal(t, s.Planned, m.dates)
-	expect.Equal(t, s.Slept.Nights(), 0)
+	expect.Equal(t, s.Paid.Nights(), 0)
 	expect.Equal(t, s.HostOrg, "RXX")
 	expect.Equal(t, s.GuestOrg, "RTP")
 	expect.Equal(t, s.Area, "Guildford")
@@ -50,8 +50,8 @@ func TestStaysOf(t *testing.T) {
 	expect.Equal(t, s.AvgWeek, 13079)
 	expect.Equal(t, s.People, 1)
 	expect.Equal(t, s.Persons, []marketplace.ID{m.arrival})
-	if s := stay(day(12, 10)); s.Planned != nights(day(12, 10), m.dates.To) || s.Slept.Nights() != 0 {
-		t.Errorf("nobody said that the guest came, and %v were slept, %v are planned", s.Slept, s.Planned)
+	if s := stay(day(12, 10)); s.Planned != nights(day(12, 10), m.dates.To) || s.Paid.Nights() != 0 {
+		t.Errorf("nobody said that the guest came, and %v were slept, %v are planned", s.Paid, s.Planned)
 	}
 	m.AdvanceTo(day(12, 9))
 	m.host.Do(marketplace.MarkArrived{Booking: id, On: day(12, 8)})
@@ -59,14 +59,14 @@ func TestStaysOf(t *testing.T) {
 		today          marketplace.Date
 		slept, planned int
 	}{{day(12, 8), 0, 27}, {day(12, 9), 1, 26}, {day(1, 4), 27, 0}, {day(3, 1), 27, 0}} {
-		if s := stay(c.today); s.Slept.Nights() != c.slept || s.Planned.Nights() != c.planned {
-			t.Errorf("on %s %d nights were slept and %d planned, want %d and %d", c.today.Long(), s.Slept.Nights(), s.Planned.Nights(), c.slept, c.planned)
+		if s := stay(c.today); s.Paid.Nights() != c.slept || s.Planned.Nights() != c.planned {
+			t.Errorf("on %s %d nights were slept and %d planned, want %d and %d", c.today.Long(), s.Paid.Nights(), s.Planned.Nights(), c.slept, c.planned)
 		}
 	}
 	m.AdvanceTo(day(12, 20))
 	m.host.Do(marketplace.MarkLeft{Booking: id, On: day(12, 18)})
-	if s := stay(day(12, 20)); s.Slept != nights(day(12, 8), day(12, 18)) || s.Planned.Nights() != 0 {
-		t.Errorf("left early, %v were slept and %v are planned", s.Slept, s.Planned)
+	if s := stay(day(12, 20)); s.Paid != nights(day(12, 8), day(12, 18)) || s.Planned.Nights() != 0 {
+		t.Errorf("left early, %v were slept and %v are planned", s.Paid, s.Planned)
 	}
 }
 
@@ -93,15 +93,15 @@ func stays() []marketplace.Stay {
 	ada, chi, bob := marketplace.ID{1}, marketplace.ID{2}, marketplace.ID{3}
 	return []marketplace.Stay{
 		{
-			Booking: marketplace.ID{11}, Room: marketplace.ID{21}, HostOrg: "RXX", GuestOrg: "RTP", Area: "Guildford", Group: "nurse", Slept: nights(day(11, 25), day(12, 9)),
+			Booking: marketplace.ID{11}, Room: marketplace.ID{21}, HostOrg: "RXX", GuestOrg: "RTP", Area: "Guildford", Group: "nurse", Paid: nights(day(11, 25), day(12, 9)),
 			Planned: nights(day(12, 9), day(12, 12)), Week: 10000, AvgWeek: 13079, People: 2, Persons: []marketplace.ID{ada, chi},
 		},
 		{
-			Booking: marketplace.ID{12}, Room: marketplace.ID{21}, HostOrg: "RXX", GuestOrg: "RTP", Area: "Guildford", Group: "nurse", Slept: nights(day(1, 4), day(1, 11)),
+			Booking: marketplace.ID{12}, Room: marketplace.ID{21}, HostOrg: "RXX", GuestOrg: "RTP", Area: "Guildford", Group: "nurse", Paid: nights(day(1, 4), day(1, 11)),
 			Week: 10000, AvgWeek: 13079, People: 1, Persons: []marketplace.ID{ada},
 		},
 		{
-			Booking: marketplace.ID{13}, Room: marketplace.ID{22}, HostOrg: "QXU", GuestOrg: "RA2", Area: "Walton", Group: "doctor", Slept: nights(day(12, 1), day(12, 2)),
+			Booking: marketplace.ID{13}, Room: marketplace.ID{22}, HostOrg: "QXU", GuestOrg: "RA2", Area: "Walton", Group: "doctor", Paid: nights(day(12, 1), day(12, 2)),
 			Planned: nights(day(12, 2), day(1, 3)), Week: 11000, People: 1, Persons: []marketplace.ID{bob},
 		},
 	}
@@ -164,7 +164,7 @@ func TestSelectStays(t *testing.T) {
 	sys := markettest.NewWorld(t).System()
 	got := marketplace.SelectStays(stays(), marketplace.NightsFilter{WithMonth: day(12, 24)}, sys)
 	expect.Len(t, got, 2)
-	expect.Equal(t, got[0].Slept, nights(day(12, 1), day(12, 9)))
+	expect.Equal(t, got[0].Paid, nights(day(12, 1), day(12, 9)))
 	expect.Equal(t, got[0].Planned, nights(day(12, 9), day(12, 12)))
 	expect.Equal(t, got[1].Planned, nights(day(12, 2), day(1, 1)))
 }
@@ -180,7 +180,7 @@ func someStays(random *rand.Rand, n int) []marketplace.Stay {
 			Booking: marketplace.ID{byte(i), byte(i >> 8), byte(i >> 16)}, HostOrg: []string{"RA2", "RXX", "RTP"}[random.IntN(3)],
 			GuestOrg: []string{"RA2", "RXX", "RTP"}[random.IntN(3)], Area: []string{"Guildford", "Walton"}[random.IntN(2)],
 			Group: []string{"nurse", "doctor", "ahp"}[random.IntN(3)], Week: marketplace.Pence(8000 + random.IntN(4000)), AvgWeek: 13079,
-			Slept: nights(from, left), Planned: nights(left, left+marketplace.Date(random.IntN(3))), People: 1, Persons: []marketplace.ID{person},
+			Paid: nights(from, left), Planned: nights(left, left+marketplace.Date(random.IntN(3))), People: 1, Persons: []marketplace.ID{person},
 		}
 	}
 	return all
@@ -207,7 +207,7 @@ func TestGroupsAddUp(t *testing.T) {
 		expect.Equal(t, sum(slices.Concat(before, after)), whole)
 		n := 0
 		for _, s := range marketplace.SelectStays(all, marketplace.NightsFilter{From: cut}, sys) {
-			n += s.Slept.Nights()
+			n += s.Paid.Nights()
 		}
 		if n != sum(after).Nights {
 			t.Fatalf("%d nights stand behind %d", n, sum(after).Nights)

@@ -151,7 +151,7 @@ func (l *Lettings) Years(today Date) []HostYear {
 	first, last := present, present
 	all := slices.Clone(l.Unrecorded)
 	for i := range l.Stays {
-		all = append(all, l.Stays[i].Slept, l.Stays[i].Planned)
+		all = append(all, l.Stays[i].Paid, l.Stays[i].Planned)
 	}
 	for _, nights := range all {
 		if nights.Nights() > 0 {
@@ -174,7 +174,7 @@ func (l *Lettings) byPremises() (main, other []Stay) {
 		from := MinDate
 		for _, next := range append(slices.Clip(r.Declarations), Declaration{Since: MaxDate}) {
 			part, days := s, Range{from, next.Since}
-			part.Slept, part.Planned = some(s.Slept.Clip(days)), some(s.Planned.Clip(days))
+			part.Paid, part.Planned = some(s.Paid.Clip(days)), some(s.Planned.Clip(days))
 			if r.PremisesOn(from).RentARoom() {
 				main = append(main, part)
 			} else {
@@ -243,7 +243,7 @@ func (l *Lettings) mayBeMain(h *Home, on Date) bool {
 // add counts a stay's nights of the year, and reports whether it has any.
 func (y *HostYear) add(s *Stay, other bool) bool {
 	year := Range{y.From, y.To}
-	slept, planned := some(s.Slept.Clip(year)), some(s.Planned.Clip(year))
+	slept, planned := some(s.Paid.Clip(year)), some(s.Planned.Clip(year))
 	nights := slept.Nights() + planned.Nights()
 	if nights == 0 {
 		return false
@@ -275,7 +275,7 @@ func crossing(stays []Stay, year Range, limit Pence) Date {
 		upTo := Range{year.From, night + 1}
 		for i := range stays {
 			s := &stays[i]
-			sum += s.income(s.Slept.Clip(upTo)) + s.income(s.Planned.Clip(upTo))
+			sum += s.income(s.Paid.Clip(upTo)) + s.income(s.Planned.Clip(upTo))
 		}
 		return sum
 	}

@@ -14,7 +14,7 @@ import (
 func TestHostYears(t *testing.T) {
 	april := func(year, d int) marketplace.Date { return marketplace.NewDate(year, time.April, d) }
 	stay := func(slept, planned marketplace.Range, week marketplace.Pence) marketplace.Stay {
-		return marketplace.Stay{Booking: marketplace.ID{byte(week)}, Slept: slept, Planned: planned, Week: week}
+		return marketplace.Stay{Booking: marketplace.ID{byte(week)}, Paid: slept, Planned: planned, Week: week}
 	}
 	none := marketplace.Range{}
 	type year struct {
@@ -91,7 +91,7 @@ func TestHostYearsAddUp(t *testing.T) {
 		all := someStays(rand.New(rand.NewPCG(rapid.Uint64().Draw(t, "seed"), 5)), rapid.IntRange(0, 40).Draw(t, "stays"))
 		var want, got marketplace.Pence
 		for _, s := range all {
-			want += marketplace.Rent(s.Week, s.Slept.Nights()+max(0, s.Planned.Nights()))
+			want += marketplace.Rent(s.Week, s.Paid.Nights()+max(0, s.Planned.Nights()))
 		}
 		for _, y := range marketplace.HostYearsOf(all, marketplace.AllowanceShared, day(11, 2)) {
 			got += y.Expected

@@ -372,8 +372,8 @@ func checkRoom(t fataler, sys *marketplace.System, r *marketplace.Room, today ma
 	stays := marketplace.StaysOf(sys, r, today)
 	for i, s := range stays {
 		for _, o := range stays[:i] {
-			if s.Slept.Nights() > 0 && o.Slept.Nights() > 0 && s.Slept.Overlaps(o.Slept) {
-				t.Fatalf("two guests slept the same nights: %v and %v", s.Slept, o.Slept)
+			if s.Paid.Nights() > 0 && o.Paid.Nights() > 0 && s.Paid.Overlaps(o.Paid) {
+				t.Fatalf("two guests slept the same nights: %v and %v", s.Paid, o.Paid)
 			}
 		}
 	}

@@ -34,7 +34,7 @@ func TestAnImportedStayKeepsItsPastNightsIfTheRestAreTaken(t *testing.T) {
 	slept := func() (all []marketplace.Stay) {
 		lead.Do(roomDuties{room})
 		for _, s := range marketplace.StaysOf(w.System(), w.Room(room), w.Today()) {
-			if s.Slept.Nights() > 0 {
+			if s.Paid.Nights() > 0 {
 				all = append(all, s)
 			}
 		}
@@ -42,7 +42,7 @@ func TestAnImportedStayKeepsItsPastNightsIfTheRestAreTaken(t *testing.T) {
 	}
 	counted := slept()
 	expect.Len(t, counted, 1)
-	expect.Equal(t, counted[0].Slept, w.Stay(-2, 2))
+	expect.Equal(t, counted[0].Paid, w.Stay(-2, 2))
 	expect.Equal(t, counted[0].Persons, []marketplace.ID{guest})
 
 	lead.Do(marketplace.MarkLeft{Booking: counted[0].Booking, On: stay.Nights.From})

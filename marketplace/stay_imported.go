@@ -54,7 +54,7 @@ func CountedStays(sys *System, all []Statement) (stays []Stay) {
 func (f *StayImported) Counted(sys *System, recorded Date) Stay {
 	s := Stay{
 		Room: f.Room, HostID: f.Host, HostOrg: f.HostOrg, GuestOrg: f.Org, Area: cmp.Or(f.Area, "Area not recorded"),
-		Group: f.Group, Slept: f.Nights, Week: f.Week, People: len(f.People), Persons: f.People,
+		Group: f.Group, Paid: f.Nights, Week: f.Week, People: len(f.People), Persons: f.People,
 		NotedOn: recorded, Imported: f, SupplyUnknown: sys.Persons[f.Host] == nil,
 	}
 	if policy, ok := sys.CapOn(f.Nights.From); ok {

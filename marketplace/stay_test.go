@@ -32,7 +32,7 @@ func newLodging(t *testing.T) *lodging {
 func (l *lodging) slept() map[marketplace.ID]int {
 	nights := map[marketplace.ID]int{}
 	for _, s := range marketplace.StaysOf(l.System(), l.Room(l.room), l.Today()) {
-		nights[s.Booking] += s.Slept.Nights()
+		nights[s.Booking] += s.Paid.Nights()
 	}
 	return nights
 }
@@ -191,7 +191,7 @@ func TestAnArrivalOutlastsAChangeOfPlanMadeApart(t *testing.T) {
 			p.lead.Online()
 			nights := 0
 			for _, s := range marketplace.StaysOf(p.System(), p.Room(p.RoomIDs()[0]), p.Today()+9) {
-				nights += s.Slept.Nights()
+				nights += s.Paid.Nights()
 			}
 			if nights != 3 {
 				t.Errorf("%s, before the arrival %v: got %d nights, want 3", name, first, nights)

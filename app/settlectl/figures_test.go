@@ -198,7 +198,7 @@ func (y *demoYear) pages(t *testing.T) {
 	for month, want := range months {
 		got := tally{People: want.People}
 		for _, s := range must(y.store.Stays(t.Context(), marketplace.NightsFilter{WithMonth: must(marketplace.ParseDate(month + "-01"))})) {
-			got.Nights, got.Planned = got.Nights+s.Slept.Nights(), got.Planned+s.Planned.Nights()
+			got.Nights, got.Planned = got.Nights+s.Paid.Nights(), got.Planned+s.Planned.Nights()
 			got.Rent, got.Saving = got.Rent+int(s.Rent()), got.Saving+int(s.Saving())
 		}
 		expect.Equal(t, got, want, month)

@@ -31,7 +31,7 @@ func TestCostFollowsTheRulesForSmallNumbers(t *testing.T) {
 			id := marketplace.ID{1, i}
 			stays = append(stays, marketplace.Stay{
 				Booking: id, Room: marketplace.ID{2, i % c.rooms}, Persons: []marketplace.ID{id},
-				Week: 100_00, Slept: marketplace.Range{From: today - 7, To: today},
+				Week: 100_00, Paid: marketplace.Range{From: today - 7, To: today},
 			})
 			if i >= firstImported {
 				stays[i].Imported = &marketplace.StayImported{}

@@ -145,7 +145,7 @@ func (s *source) FixBlocks(_ context.Context, enough int) ([]marketplace.Date, e
 	var stays []marketplace.Stay
 	for i, g := range s.guests {
 		nights := marketplace.Range{From: g.lands, To: g.lands + marketplace.Date(g.nights)}
-		stays = append(stays, marketplace.Stay{Slept: nights, Persons: []marketplace.ID{{byte(i), byte(i >> 8)}}})
+		stays = append(stays, marketplace.Stay{Paid: nights, Persons: []marketplace.ID{{byte(i), byte(i >> 8)}}})
 	}
 	return marketplace.BlockEnds(nil, stays, enough, today), nil
 }

@@ -69,7 +69,7 @@ func (w *trust) scheme() []string {
 		all = append(all, fmt.Sprintln(a.Name, a.At, a.Closed, a.BedGap.Nights))
 	}
 	for _, s := range must(w.here.Stays(w.t.Context(), m.NightsFilter{}))(w) {
-		all = append(all, fmt.Sprintln(s.Guest, s.Slept, s.Rent(), s.Area, s.HostID.IsZero()))
+		all = append(all, fmt.Sprintln(s.Guest, s.Paid, s.Rent(), s.Area, s.HostID.IsZero()))
 	}
 	slices.Sort(all)
 	return all

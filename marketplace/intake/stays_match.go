@@ -320,8 +320,8 @@ func (l *stayList) complete(r *stayRow) {
 	counted := f.Counted(sys, l.today)
 	if r.was != nil && !reflect.DeepEqual(f, was) {
 		old, what := was.Counted(sys, l.today), "The details of the guests, host or room change."
-		if old.Slept != counted.Slept || old.Rent() != counted.Rent() {
-			what = fmt.Sprintf("The stay was %s, for %s. It is now %s, for %s.", old.Slept, old.Rent(), counted.Slept, counted.Rent())
+		if old.Paid != counted.Paid || old.Rent() != counted.Rent() {
+			what = fmt.Sprintf("The stay was %s, for %s. It is now %s, for %s.", old.Paid, old.Rent(), counted.Paid, counted.Rent())
 		}
 		r.change = Change{Line: r.row.Line, Subject: f.Stay, Name: r.fullName(), What: []string{what}}
 	}

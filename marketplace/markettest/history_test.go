@@ -19,7 +19,7 @@ func TestHistory(t *testing.T) {
 			bookings[b.StateAt(w.Instant())]++
 		}
 		for _, s := range marketplace.StaysOf(w.System(), w.Room(id), w.Today()) {
-			nights += max(0, s.Slept.Nights())
+			nights += max(0, s.Paid.Nights())
 		}
 	}
 	for _, id := range w.OfferIDs() {

@@ -210,7 +210,7 @@ func (y *year) checkNights() {
 				if y.unwritten(n) || n.sharesWith != nil {
 					continue
 				}
-				for on := s.Slept.From; on < s.Slept.To; on++ {
+				for on := s.Paid.From; on < s.Paid.To; on++ {
 					if _, twice := counted[night{on, n.n}]; twice {
 						y.breaks("nights", "%s’s night of %s counts twice", n.name, on.Long())
 					}

@@ -226,19 +226,19 @@ func (b *Books) owed(index bookingIndex, wanted func(trustMonth) bool) (all map[
 	all, noPayer = map[account][]marketplace.RentRow{}, map[account]bool{}
 	for _, s := range b.Stays {
 		row := index.byID[s.Booking]
-		if row == nil || row.State == marketplace.StateAccepted || s.Slept.Nights() <= 0 {
+		if row == nil || row.State == marketplace.StateAccepted || s.Paid.Nights() <= 0 {
 			continue
 		}
 		stay := newStay(b.Facts, row, index.bookingsOf)
-		s.Began = s.Slept.From
-		for month := monthOf(s.Slept.From); month.From < s.Slept.To; month = monthOf(month.To) {
+		s.Began = s.Paid.From
+		for month := monthOf(s.Paid.From); month.From < s.Paid.To; month = monthOf(month.To) {
 			if !wanted(trustMonth{month.From, row.GuestOrg}) {
 				continue
 			}
 			if stay.lacksPayer() && s.Rent() > 0 {
 				noPayer[account{month: month.From, booking: s.Booking}] = true
 			}
-			for _, r := range stay.rows(s, s.Slept.Clip(month)) {
+			for _, r := range stay.rows(s, s.Paid.Clip(month)) {
 				all[accountOf(r)] = append(all[accountOf(r)], r)
 			}
 		}

@@ -118,7 +118,7 @@ func (b *Books) nightsInTwoStays(asBooked map[marketplace.ID][]marketplace.Range
 	}
 	slept, twice := map[marketplace.ID][]marketplace.Range{}, map[marketplace.ID][]marketplace.Range{}
 	for i := range b.Stays {
-		slept[b.Stays[i].Booking] = append(slept[b.Stays[i].Booking], b.Stays[i].Slept)
+		slept[b.Stays[i].Booking] = append(slept[b.Stays[i].Booking], b.Stays[i].Paid)
 	}
 	visits := map[marketplace.ID][]visit{}
 	for _, row := range b.Bookings {

@@ -34,7 +34,7 @@ func (o *office) stay(n int, nights m.Range, week m.Pence, earlier ...m.EarlierR
 		o.Stays, o.Bookings = append(o.Stays, m.Stay{}), append(o.Bookings, payment.Booking{})
 	}
 	id := m.ID{1, byte(n), byte(n >> 8)}
-	o.Stays[n] = m.Stay{Booking: id, Slept: nights, Week: week, Earlier: earlier}
+	o.Stays[n] = m.Stay{Booking: id, Paid: nights, Week: week, Earlier: earlier}
 	o.Bookings[n].BookingRow = m.BookingRow{Booking: id, GuestOrg: "RA2", State: m.StateCompleted, Dates: nights}
 }
 

@@ -242,7 +242,7 @@ func (m *Month) readBookings(
 			continue
 		}
 		if s.Imported != nil {
-			if s.Slept.Overlaps(m.Days) {
+			if s.Paid.Overlaps(m.Days) {
 				m.imported++
 			}
 			continue
@@ -269,7 +269,7 @@ func (m *Month) add(stay Stay, b *marketplace.BookingDetail, room *marketplace.R
 		return
 	}
 	for _, s := range slept {
-		rows := stay.AsRecorded().rows(s, s.Slept)
+		rows := stay.AsRecorded().rows(s, s.Paid)
 		for _, r := range rows {
 			line.First, line.Last = cmp.Or(line.First, r.From), r.From+marketplace.Date(r.Nights)-1
 		}

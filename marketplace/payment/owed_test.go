@@ -46,7 +46,7 @@ func (l *ledger) Stays(_ context.Context, f m.NightsFilter) (all []m.Stay, _ err
 	for _, b := range l.bookings {
 		s := m.Stay{Booking: b.Booking, GuestOrg: b.GuestOrg, Week: b.Week, Began: b.Dates.From}
 		if b.State.In(m.StateArrived, m.StateCompleted) {
-			s.Slept = b.Dates.Clip(past)
+			s.Paid = b.Dates.Clip(past)
 		}
 		if b.State != m.StateConfirmed {
 			all = append(all, s)

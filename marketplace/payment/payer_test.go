@@ -63,7 +63,7 @@ func TestWhoseMoneyPaysForAStay(t *testing.T) {
 			expect.Equal(t, o.LacksPayer(m.Range{From: january - 31, To: january}), false)
 
 			stay := stayOnTerms(&m.BookingDetail{BookingRow: booking(1, m.StateCompleted, january+24, 14)}, c.terms)
-			direct, unstated := stay.Direct(o.Stays[0], o.Stays[0].Slept)
+			direct, unstated := stay.Direct(o.Stays[0], o.Stays[0].Paid)
 			expect.Equal(t, []m.Pence{direct, unstated}, []m.Pence{c.direct, c.unstated})
 			expect.Equal(t, stay.IsPaidByFinance(), c.isFromFinance)
 		})

@@ -149,7 +149,7 @@ func (s Stay) Rent() marketplace.Pence { return s.part(byTrust | viaTrust | byGu
 // Direct returns the rent for some slept nights that does not come through the trust: what guests pay to the host, and
 // what nobody is recorded as paying.
 func (s Stay) Direct(slept marketplace.Stay, nights marketplace.Range) (fromGuests, noPayer marketplace.Pence) {
-	slept.Began = slept.Slept.From
+	slept.Began = slept.Paid.From
 	for _, g := range s.guests {
 		s.only = g.id
 		for _, at := range s.paid(byGuest, slept, nights) {
@@ -198,7 +198,7 @@ func (s Stay) part(routes route) (p Part) {
 // running totals, so that guests, payers and months add up to the penny.
 func (s Stay) paid(routes route, priced marketplace.Stay, nights marketplace.Range) (all []marketplace.AtRent) {
 	rentBefore := func(night marketplace.Date) marketplace.Pence {
-		priced.Slept = marketplace.Range{From: priced.Began, To: night}
+		priced.Paid = marketplace.Range{From: priced.Began, To: night}
 		return priced.Rent()
 	}
 	for _, at := range priced.ByRent(nights) {

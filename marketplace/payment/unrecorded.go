@@ -36,7 +36,7 @@ type overdue struct {
 }
 
 func (o overdue) stay() marketplace.Stay {
-	return marketplace.Stay{Booking: o.booking, Slept: o.nights, Began: o.nights.From, Week: o.week, Earlier: o.earlier}
+	return marketplace.Stay{Booking: o.booking, Paid: o.nights, Began: o.nights.From, Week: o.week, Earlier: o.earlier}
 }
 
 // estimate adds the overdue stays to the months that are due. unexported is the rows behind those months.
@@ -226,7 +226,7 @@ func (m *Month) staysAssuming(arrived map[marketplace.ID]bool) []monthStay {
 		}
 		n := slices.IndexFunc(m.books.overdue, func(o overdue) bool { return o.booking == s.booking.Booking })
 		booking, slept := *s.booking, m.books.overdue[n].stay()
-		booking.State, slept.Slept = marketplace.StateArrived, slept.Slept.Clip(m.Days)
+		booking.State, slept.Paid = marketplace.StateArrived, slept.Paid.Clip(m.Days)
 		stays[i].booking, stays[i].slept = &booking, []marketplace.Stay{slept}
 	}
 	return stays

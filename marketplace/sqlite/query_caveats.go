@@ -26,7 +26,7 @@ func (s *Store) UnrecordedNights(ctx context.Context, f marketplace.NightsFilter
 		stays, err := collect(ctx, a, `SELECT id, host_org, guest_org, arrived_on, ends FROM booking
 			WHERE state = {booking: arrived} AND ends < ?`, []any{a.today},
 			func(y *marketplace.Stay) []any {
-				return []any{&y.Booking, &y.HostOrg, &y.GuestOrg, &y.Slept.From, &y.Slept.To}
+				return []any{&y.Booking, &y.HostOrg, &y.GuestOrg, &y.Paid.From, &y.Paid.To}
 			})
 		counted := slices.DeleteFunc(stays, func(y marketplace.Stay) bool { return a.mask.alters(y.Booking) })
 		c.Unfinished = len(marketplace.SelectStays(counted, f, a.sys))
@@ -77,14 +77,14 @@ func (a *asking) eachOverdueStay(ctx context.Context, since marketplace.Date, ta
 		FROM booking b CROSS JOIN room r ON r.room = b.room CROSS JOIN booking_person p ON p.booking = b.booking
 		WHERE `+arrivalOverdue+` AND b.ends > ? AND p.left_on IS NULL ORDER BY b.starts, b.booking`,
 		[]any{a.today, since}, func(scan scanner) error {
-			err := scan(&next.Booking, &next.Room, &next.HostOrg, &next.GuestOrg, &next.Slept.From, &next.Slept.To, &guest)
+			err := scan(&next.Booking, &next.Room, &next.HostOrg, &next.GuestOrg, &next.Paid.From, &next.Paid.To, &guest)
 			if err != nil {
 				return err
 			}
 			if next.Booking != stay.Booking {
 				take(stay) // the first has no nights
-				first := max(next.Slept.From, marketplace.EmptyUntil(next.Slept, 0, dues[next.Booking]))
-				next.Slept = marketplace.Range{From: min(first, a.today), To: min(next.Slept.To, a.today)}
+				first := max(next.Paid.From, marketplace.EmptyUntil(next.Paid, 0, dues[next.Booking]))
+				next.Paid = marketplace.Range{From: min(first, a.today), To: min(next.Paid.To, a.today)}
 				next.Persons = stay.Persons[:0]
 				stay = next
 			}

@@ -57,7 +57,7 @@ func (a *asking) ownEarnings(ctx context.Context) (map[marketplace.ID]rentpaid.E
 	}
 	all := map[marketplace.ID]rentpaid.Earnings{}
 	for _, s := range stays {
-		e, nights := all[s.Booking], s.Slept.Clip(a.today.TaxYear())
+		e, nights := all[s.Booking], s.Paid.Clip(a.today.TaxYear())
 		if nights.Nights() <= 0 {
 			continue
 		}

@@ -160,7 +160,7 @@ func TestMainJobIsSeenInEveryQuery(t *testing.T) {
 	expect.Equal(t, stays[0].Booking, b)
 	expect.Equal(t, stays[0].Room, r)
 	expect.Equal(t, stays[0].Guest, "Adaeze Nwosu")
-	expect.Equal(t, stays[0].Slept.Nights(), 13)
+	expect.Equal(t, stays[0].Paid.Nights(), 13)
 	expect.Equal(t, stays[0].Title, "Quiet room near the hospital")
 	years := must[[]marketplace.HostYear](t)(s.HostYears(ctx, marketplace.ID{}))
 	expect.Len(t, years, 1)

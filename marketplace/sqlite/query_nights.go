@@ -106,7 +106,7 @@ func (s *Store) HostYears(ctx context.Context, person marketplace.ID) ([]marketp
 func (a *asking) planFromLandings(ctx context.Context, stays []marketplace.Stay) error {
 	for i := range stays {
 		s := &stays[i]
-		if s.Slept.Nights() > 0 || s.Planned.Nights() <= 0 || s.Imported != nil {
+		if s.Paid.Nights() > 0 || s.Planned.Nights() <= 0 || s.Imported != nil {
 			continue
 		}
 		pay, err := a.whoPays(ctx, s.Booking)
@@ -182,8 +182,8 @@ func (a *asking) describe(ctx context.Context, stays []marketplace.Stay) error {
 }
 
 func firstNight(s marketplace.Stay) marketplace.Date {
-	if s.Slept.Nights() > 0 {
-		return s.Slept.From
+	if s.Paid.Nights() > 0 {
+		return s.Paid.From
 	}
 	return s.Planned.From
 }

@@ -45,7 +45,7 @@ func (a *asking) otherNights(ctx context.Context, orgs []string) (keptNights, er
 	for _, s := range stays {
 		if slices.Contains(orgs, s.GuestOrg) {
 			for _, guest := range s.Persons {
-				kept.imported[guest] = append(kept.imported[guest], s.Slept)
+				kept.imported[guest] = append(kept.imported[guest], s.Paid)
 			}
 		}
 	}

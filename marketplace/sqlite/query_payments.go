@@ -216,8 +216,8 @@ func (a *asking) booksFor(ctx context.Context, org string, host marketplace.ID) 
 		switch {
 		case !a.mask.alters(s.Booking):
 			b.Stays = append(b.Stays, *s)
-		case s.Slept.Nights() > 0 && slices.Contains(b.Orgs, s.GuestOrg):
-			b.Hidden[s.Booking] = s.Slept.From
+		case s.Paid.Nights() > 0 && slices.Contains(b.Orgs, s.GuestOrg):
+			b.Hidden[s.Booking] = s.Paid.From
 		default:
 			b.Hidden[s.Booking] = 0
 		}

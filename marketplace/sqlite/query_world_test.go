@@ -318,7 +318,7 @@ func checkNights(t *testing.T, w *markettest.World, s *sqlite.Store) {
 	all := must[[]marketplace.Stay](t)(s.Stays(ctx, marketplace.NightsFilter{}))
 	nights := 0
 	for i := range all {
-		nights += all[i].Slept.Nights()
+		nights += all[i].Paid.Nights()
 		expect.NotEqual(t, all[i].Title, "")
 		expect.NotEqual(t, all[i].Guest, "")
 		all[i].Title, all[i].Guest = "", ""
@@ -336,8 +336,8 @@ func checkNights(t *testing.T, w *markettest.World, s *sqlite.Store) {
 }
 
 func first(s marketplace.Stay) marketplace.Date {
-	if s.Slept.Nights() > 0 {
-		return s.Slept.From
+	if s.Paid.Nights() > 0 {
+		return s.Paid.From
 	}
 	return s.Planned.From
 }

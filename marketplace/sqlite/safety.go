@@ -216,12 +216,12 @@ func (x helpIndex) Lodgings(nights marketplace.Range) ([]safetyrows.Lodging, err
 	}
 	all, err := x.bookedLodgings(nights)
 	for _, s := range imported {
-		if !s.Slept.Overlaps(nights) {
+		if !s.Paid.Overlaps(nights) {
 			continue
 		}
 		inHome := s.Supply == marketplace.SupplyHome && !s.SupplyUnknown
 		for _, guest := range s.Persons {
-			all = append(all, safetyrows.Lodging{Guest: guest, GuestOrg: s.GuestOrg, InHome: inHome, Host: s.HostID, Nights: s.Slept, Imported: true})
+			all = append(all, safetyrows.Lodging{Guest: guest, GuestOrg: s.GuestOrg, InHome: inHome, Host: s.HostID, Nights: s.Paid, Imported: true})
 		}
 	}
 	return all, err

@@ -315,7 +315,7 @@ func (s *slipStory) look() {
 	var nights int
 	var saving m.Pence
 	for _, stay := range sure(s.lead.Stays(ctx, m.NightsFilter{})) {
-		nights, saving = nights+stay.Slept.Nights(), saving+stay.Saving()
+		nights, saving = nights+stay.Paid.Nights(), saving+stay.Saving()
 	}
 	s.seen = append(s.seen, nights, saving)
 	for _, guest := range s.guests {

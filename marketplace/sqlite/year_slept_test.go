@@ -229,7 +229,7 @@ func (w *week) checkNights(desk *leadDesk) {
 	ctx, org := w.t.Context(), desk.lead.org
 	counted := map[m.ID]int{}
 	for _, s := range sure(desk.lead.store.Stays(ctx, m.NightsFilter{GuestOrg: org})) {
-		counted[s.Booking] += max(s.Slept.Nights(), 0)
+		counted[s.Booking] += max(s.Paid.Nights(), 0)
 	}
 	stays := where(w.stays(), func(b weekStay) bool {
 		return b.Facts.GuestOrg == org && counted[b.ID]+w.nightsSlept(b).Nights() > 0

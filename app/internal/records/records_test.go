@@ -87,7 +87,7 @@ func (s *system) byGuest() (all map[string][2]float64, leavers int) {
 			left = must(s.BookingDetail(s.t.Context(), stay.Booking)).Fold.GuestsLeft
 		}
 		leavers += len(left)
-		for _, part := range append(stay.ByRent(stay.Slept), stay.ByRent(stay.Planned)...) {
+		for _, part := range append(stay.ByRent(stay.Paid), stay.ByRent(stay.Planned)...) {
 			for night := part.Nights.From; night < part.Nights.To; night++ {
 				present := slices.DeleteFunc(slices.Clone(stay.Persons), func(id m.ID) bool {
 					return m.OwnNights(part.Nights, id, left).To <= night

@@ -101,7 +101,7 @@ func (x *export) addBooking(table *sheet, s *marketplace.Stay, r *marketplace.Ro
 	if !ok {
 		return
 	}
-	nights := s.Slept
+	nights := s.Paid
 	if s.HostID = r.HostPerson(); s.Planned.Nights() > 0 && b.State != marketplace.StateAccepted {
 		nights = marketplace.Range{From: cmp.Or(nights.From, s.Planned.From), To: s.Planned.To}
 		for _, id := range append([]marketplace.ID{b.ID, r.ID}, b.Guests()...) {

@@ -58,7 +58,7 @@ func TestARecentGuestCanBeErased(t *testing.T) {
 	ref := must(assets.Builtin())
 	expect.Contains(t, fmt.Sprint(must(held.Read(t.Context(), s.Store, ref, stay.Persons[0])).Sections), "£63.00")
 	expect.Contains(t, fmt.Sprint(must(held.ReadMember(t.Context(), s.Store, ref, stay.HostID)).Sections), "£63.00")
-	_, err := s.Do(t.Context(), m.NoteStay{Room: stay.Room, Arrivals: stay.Persons, Nights: stay.Slept})
+	_, err := s.Do(t.Context(), m.NoteStay{Room: stay.Room, Arrivals: stay.Persons, Nights: stay.Paid})
 	expect.Contains(t, m.Sentence(err), "already been imported")
 	s.do(m.EraseSubject{Subject: stay.Persons[0]})
 	s.load(imports.Stays, "a.csv", list+"Ada Osei,Omar Hale,GU1,2037-04-08,2037-04-15,63")
@@ -178,7 +178,7 @@ func TestDatesAndRentsAsPeopleTypeThem(t *testing.T) {
 		var sum m.NightsRow
 		for _, c := range p.Commands {
 			stay := new(c.(m.ImportStay).Stay).Counted(&m.System{}, 0)
-			sum.Nights, sum.Rent = sum.Nights+stay.Slept.Nights(), sum.Rent+stay.Rent()
+			sum.Nights, sum.Rent = sum.Nights+stay.Paid.Nights(), sum.Rent+stay.Rent()
 		}
 		expect.Equal(t, fmt.Sprint(sum.Nights, sum.Rent, len(p.Rejected)), want, rows)
 	}
@@ -187,7 +187,7 @@ func TestDatesAndRentsAsPeopleTypeThem(t *testing.T) {
 func TestAStaysDatesMayBeHeadedInThePresentTense(t *testing.T) {
 	p := withRooms(t, march).plan(imports.Stays, "a.csv", "Guest,Arrives,Leaves,Weekly rent\nAda Osei,01/03/2023,15/03/2023,70")
 	expect.Len(t, p.Commands, 1)
-	expect.Equal(t, new(p.Commands[0].(m.ImportStay).Stay).Counted(&m.System{}, 0).Slept.Nights(), 14)
+	expect.Equal(t, new(p.Commands[0].(m.ImportStay).Stay).Counted(&m.System{}, 0).Paid.Nights(), 14)
 }
 
 func TestRequestsSentOneAtATimeAreWithdrawnWithTheirList(t *testing.T) {

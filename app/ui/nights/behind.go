@@ -50,7 +50,7 @@ func (s *screen) open(title string, f marketplace.NightsFilter, trim func(*marke
 		for i := range stays {
 			trim(&stays[i])
 		}
-		stays = slices.DeleteFunc(stays, func(st marketplace.Stay) bool { return st.Slept.Nights()+st.Planned.Nights() == 0 })
+		stays = slices.DeleteFunc(stays, func(st marketplace.Stay) bool { return st.Paid.Nights()+st.Planned.Nights() == 0 })
 		grid := xwidget.NewTwoLineGrid([]xwidget.Column[marketplace.Stay]{
 			{Title: "Guest", Cell: s.guestCell},
 			{Title: "Room", Flex: 1.4, Cell: func(r marketplace.Stay) xwidget.Cell { return xwidget.Cell{Text: r.Title, Secondary: r.Area} }},
@@ -62,7 +62,7 @@ func (s *screen) open(title string, f marketplace.NightsFilter, trim func(*marke
 			{Title: "Saved", Width: 140, Right: true, Cell: savedCell},
 		}, xwidget.RowsOf(&stays))
 		summary := []string{sumOf(stays)}
-		if len(whole) > 0 && slices.ContainsFunc(stays, func(st marketplace.Stay) bool { return st.Slept.Nights() > 0 }) {
+		if len(whole) > 0 && slices.ContainsFunc(stays, func(st marketplace.Stay) bool { return st.Paid.Nights() > 0 }) {
 			summary = append(summary, report.SavingNotes(whole[0], true)...)
 		}
 		closeSheet := s.desk.Sheet(title, xwidget.Wide(xwidget.Frame(xwidget.Edges{
@@ -105,7 +105,7 @@ func sumOf(stays []marketplace.Stay) string {
 		sum.Nights, sum.Planned = sum.Nights+s.Occupied().Nights(), sum.Planned+s.Planned.Nights()
 		sum.Rent, sum.Saving = sum.Rent+s.Rent(), sum.Saving+s.Saving()
 		if s.SavingUnknown() {
-			sum.NoAverage += s.Slept.Nights()
+			sum.NoAverage += s.Paid.Nights()
 		}
 	}
 	var parts []string
@@ -125,7 +125,7 @@ func sumOf(stays []marketplace.Stay) string {
 
 // guestCell shows who stayed, and when.
 func (s *screen) guestCell(st marketplace.Stay) xwidget.Cell {
-	when := cmp.Or(st.Occupied(), st.Slept)
+	when := cmp.Or(st.Occupied(), st.Paid)
 	if when.Nights() <= 0 {
 		when = st.Planned
 	}

@@ -70,7 +70,7 @@ func (d *data) Stays(_ context.Context, f marketplace.NightsFilter) ([]marketpla
 	first := marketplace.NewDate(2026, time.October, 3)
 	return []marketplace.Stay{{
 		Booking: marketplace.ID{9}, Title: "Quiet room in Merrow", Guest: "Amara Osei", GuestOrg: "RA2", Group: "nurse",
-		Slept: marketplace.Range{From: first, To: first + 28}, Week: 11000, AvgWeek: 13000,
+		Paid: marketplace.Range{From: first, To: first + 28}, Week: 11000, AvgWeek: 13000,
 	}}, nil
 }
 

@@ -22,7 +22,7 @@ func newTiles(s *screen) *tiles {
 		s.open("Nights provided", s.f, func(st *marketplace.Stay) { st.Planned = marketplace.Range{} })
 	}
 	planned := func() {
-		s.open("Nights planned", s.f, func(st *marketplace.Stay) { st.Slept = marketplace.Range{} })
+		s.open("Nights planned", s.f, func(st *marketplace.Stay) { st.Paid = marketplace.Range{} })
 	}
 	t := &tiles{
 		slept:   xwidget.NewStatTile(look.Info, "Nights provided", "–", "", slept),

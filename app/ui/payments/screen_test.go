@@ -34,7 +34,7 @@ func (fake) Bookings(context.Context, m.BookingFilter) ([]m.BookingRow, error) {
 func (fake) Organisations(context.Context) ([]m.OrgRow, error)                 { return nil, nil }
 
 func (fake) Stays(context.Context, m.NightsFilter) ([]m.Stay, error) {
-	return []m.Stay{{Booking: m.ID{1}, GuestOrg: "RA2", Slept: nights, Week: 10000}}, nil
+	return []m.Stay{{Booking: m.ID{1}, GuestOrg: "RA2", Paid: nights, Week: 10000}}, nil
 }
 
 func (fake) BookingDetail(_ context.Context, id m.ID) (m.BookingDetail, error) {

@@ -18,7 +18,7 @@ type Uncounted struct {
 }
 
 func uncounted(b *marketplace.Booking, nights marketplace.Range) Uncounted {
-	stay := marketplace.Stay{Week: b.Week, Earlier: b.Earlier, Slept: nights}
+	stay := marketplace.Stay{Week: b.Week, Earlier: b.Earlier, Paid: nights}
 	return Uncounted{Booking: b.ID, Nights: nights, Rent: stay.Rent(), isShared: len(b.Guests()) > 1}
 }
 

@@ -126,7 +126,7 @@ func nightsHosted(v marketplace.View, host marketplace.ID) (total int, _ error) 
 	for _, s := range marketplace.CountedStays(v.System(), imported) {
 		inTheirRoom := slices.ContainsFunc(rooms, func(r marketplace.RoomRow) bool { return r.Room == s.Room })
 		if s.HostID == host || s.HostID.IsZero() && inTheirRoom {
-			total += s.Slept.Nights()
+			total += s.Paid.Nights()
 		}
 	}
 	return total, cmp.Or(bookingsErr, roomsErr, err)

@@ -11,7 +11,13 @@ const kindLeft = "left_early"
 
 const mayRepay = "If you have already been paid more than this, you may need to repay the difference, or it may be deducted from later rent."
 
-const tellGuestToo = "Tell the guest too, because they may have paid too much in advance."
+// RefundAdvice is for whoever tells the host of an early departure. It is empty unless the guest may be owed money.
+func (n *Notice) RefundAdvice() string {
+	if n.Call == "" || !n.LeftEarly || !n.stay().MayRefund(n.Departure.On) {
+		return ""
+	}
+	return "Tell the guest too, because they may have paid too much in advance."
+}
 
 // departure returns the notice of an early departure, with the state that the log gives it.
 func (a *Agreement) departure() Notice {

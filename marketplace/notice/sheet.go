@@ -179,8 +179,8 @@ func (n *Notice) Explanation(now marketplace.Instant) string {
 		return "They need to know that this has ended. " + marketplace.AskBeforeContact
 	}
 	progress := strings.TrimSpace(n.progress(now) + " " + n.Tries.Words(now.Date()))
-	if n.Call != "" && n.LeftEarly && n.stay().MayRefund(n.Departure.On) {
-		progress = tellGuestToo + " " + progress // first, because the words for the host come next
+	if advice := n.RefundAdvice(); advice != "" {
+		progress = advice + " " + progress // first, because the words for the host come next
 	}
 	if n.Call != "" && n.HasLeft {
 		return "They have left the scheme, so check why before you contact them. " + progress

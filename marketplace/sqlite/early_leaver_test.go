@@ -3,6 +3,7 @@ package sqlite_test
 import (
 	"testing"
 
+	"settle.example/settle/internal/feature/phonecall"
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	arrivalpack "settle.example/settle/marketplace/pack"
@@ -36,6 +37,8 @@ func TestAnEarlyLeaverIsToldWhatSheOwes(t *testing.T) {
 	}
 	expect.Lacks(t, p.guideText(), "Nora")
 	expect.Contains(t, p.callTasks(), "Tell the guest too")
+	next := m.RequestBooking{Room: p.room, Dates: m.Range{From: left, To: left + 2}} // that call ends the task
+	expect.Contains(t, sure(phonecall.DepartureBefore(ctx, p.lead, next)).Say, "Tell the guest too")
 	p.hostHearsNothing()
 }
 

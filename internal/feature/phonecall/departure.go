@@ -35,7 +35,7 @@ func DepartureBefore(ctx context.Context, from Source, request marketplace.Reque
 			return d, err
 		}
 		if n != nil {
-			d.Say, d.Told = strings.TrimSpace(d.Say+" "+n.ToPassOn()), append(d.Told, n.Told(now)...)
+			d.Say, d.Told = strings.TrimSpace(d.Say+" "+n.ToPassOn()+" "+n.RefundAdvice()), append(d.Told, n.Told(now)...)
 		}
 	}
 	return d, nil

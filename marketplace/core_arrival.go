@@ -18,6 +18,7 @@ type Arrival struct {
 
 	LandsSince   Instant // when the time of the landing was last changed
 	AirportSince Instant // and the airport
+	LastClosed   Clock   // even if it has been reopened
 
 	Arranged  []Arrangement
 	Calls     []Call
@@ -257,7 +258,7 @@ func FoldArrival(sys *System, entries []*Entry) (*Arrival, []Verdict) {
 			if a.Closed {
 				return Void, "closed"
 			}
-			a.Closed, a.Reason = true, fact.Reason
+			a.Closed, a.Reason, a.LastClosed = true, fact.Reason, e.Clock
 			return Applied, ""
 		case *ArrivalReopened:
 			if !a.Closed {

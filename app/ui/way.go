@@ -57,6 +57,10 @@ func follow(desk Desk, w marketplace.Way) {
 		departureForm(desk, c).Show(desk)
 		return
 	}
+	if c, ok := w.Do.(marketplace.CloseArrival); ok && w.Open { // its page also ends their bookings
+		desk.Go(ToID(PageArrival, c.Arrival).Set("do", c.Reason.String()))
+		return
+	}
 	if c, ok := w.Do.(marketplace.LogContact); ok && w.Open {
 		meetingForm(desk, c).Show(desk)
 		return

@@ -144,8 +144,11 @@ func (p *Plan) planReminder(v marketplace.View, guest *marketplace.KnownArrival,
 		day, err = p.memory.Row(v, guest.Arrival, 0).ListedLanding(guest.Arrival)
 	}
 	news := "The row for " + nameOf(&guest.Personal) + " in the list " + s.said + ". They still have " + plural.And(plans) + "."
-	text := news + " If they are not coming as planned, change their landing or close their record."
-	reminder := diary.FromList(guest.Arrival, s.kind+" "+day.String(), text, marketplace.DateOf(v.Now()))
+	why, advice := marketplace.ReasonArrivalCancelled, " If they are not coming, close their record, which cancels these."
+	if s.kind == postponed {
+		why, advice = marketplace.ReasonArrivalDelayed, " If you know their new landing, enter it. Otherwise close their record until you do."
+	}
+	reminder := diary.FromList(guest.Arrival, why, day, news+advice, marketplace.DateOf(v.Now()))
 	switch drafts, refusal := reminder.Decide(v); {
 	case refusal != nil:
 		p.caution("%s %s", news, marketplace.Sentence(refusal))

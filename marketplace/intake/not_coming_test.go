@@ -6,6 +6,7 @@ import (
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
 )
 
 const cohortList, ada = "Ref,Name,Arrival date,Status,Notes\nA2,Bea Second,15/05/2027 10:00,,\n", "A1,Ada Obi,"
@@ -85,4 +86,18 @@ func TestTheSameNewsMakesOneReminder(t *testing.T) {
 	w.bring("arrivals", "c", cohortList+ada+"20/06/2027 10:00,,")
 	w.bring("arrivals", "c", list)
 	expect.Len(t, diary.Open(w.notesAbout("Ada")), 1, "a second postponement is news")
+}
+
+func TestClosingTheRecordEndsItsReminder(t *testing.T) {
+	for row, why := range map[string]m.Reason{"TBC,,": m.ReasonArrivalDelayed, "10/05/2027 10:00,Withdrawn,": m.ReasonArrivalCancelled} {
+		w := withBuddy(t)
+		w.bring("arrivals", "a", cohortList+ada+row)
+		reminder := only(w, w.notesAbout("Ada"))
+		first := reminder.Ways()[0].Do
+		expect.Equal(t, first, m.Command(m.CloseArrival{Arrival: reminder.About, Reason: why}))
+		w.do(first)
+		expect.Len(t, must(safety.ReadAll(t.Context(), w.here, diary.Due))(w), 0)
+		w.do(m.ReopenArrival{Arrival: reminder.About})
+		expect.Len(t, must(safety.ReadAll(t.Context(), w.here, diary.Due))(w), 0)
+	}
 }

@@ -42,6 +42,10 @@ func (s *screen) openTravelForm(do string) {
 		s.askPickupPhone()
 	case "time", "workplace", "start", "taxi-phone", "email":
 		s.editAt(do)
+	case marketplace.ReasonArrivalCancelled.String():
+		s.closeArrival()
+	case marketplace.ReasonArrivalDelayed.String():
+		s.askToClose(marketplace.ReasonArrivalDelayed)
 	}
 }
 

@@ -281,15 +281,17 @@ func (s *screen) actions(d marketplace.ArrivalDetail) (all []fyne.CanvasObject) 
 	return append(all, xwidget.NewMoreButton(s.recordActions(d)...))
 }
 
-// closeArrival asks why. Someone who has moved in cannot be "no longer coming", and would not be counted as a leaver.
-func (s *screen) closeArrival() {
+func (s *screen) closeArrival() { s.askToClose(marketplace.ReasonArrivalCancelled) }
+
+// askToClose asks why. Someone who has moved in cannot be "no longer coming", and would not be counted as a leaver.
+func (s *screen) askToClose(likeliest marketplace.Reason) {
 	reason := xwidget.NewRadioGroup([]xwidget.Option{
 		{Value: marketplace.ReasonArrivalCancelled.String(), Label: marketplace.ReasonArrivalCancelled.Label()},
+		{Value: marketplace.ReasonArrivalDelayed.String(), Label: "Delayed, with no new date yet"},
 		{Value: marketplace.ReasonLeft.String(), Label: "Has left the trust"},
 		{Value: marketplace.ReasonAddedByMistake.String(), Label: marketplace.ReasonAddedByMistake.Label()},
 		{Value: marketplace.ReasonOther.String(), Label: marketplace.ReasonOther.Label()},
 	}, nil)
-	likeliest := marketplace.ReasonArrivalCancelled
 	if s.movedIn() {
 		likeliest = marketplace.ReasonLeft
 	}

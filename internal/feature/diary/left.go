@@ -12,8 +12,13 @@ func HasLeft(guest, booking marketplace.ID, where string, today marketplace.Date
 	return Add{About: guest, Text: "They said in a call that they no longer live " + where + ".", Due: today, left: booking}
 }
 
-// isRecorded reports whether a thread is such a reminder, and the booking now agrees. A later leaving date does not.
+// isRecorded reports whether a thread is such a reminder, or one [FromList], and the records now agree with it.
+// A later leaving date does not.
 func (d *desk) isRecorded(t *thread) bool {
+	if t.Fields[fieldListed] != "" {
+		guest := d.subject(t.about).guest
+		return guest != nil && (guest.Closed || guest.LastClosed > t.Clock)
+	}
 	booking := t.id(fieldLeft)
 	if booking.IsZero() {
 		return false

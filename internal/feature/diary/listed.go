@@ -2,13 +2,28 @@ package diary
 
 import (
 	"slices"
+	"strings"
 
 	"settle.example/settle/marketplace"
 )
 
-// FromList returns a reminder about what a list says of a guest. news is the same in every import of that news, on any computer.
-func FromList(guest marketplace.ID, news, text string, today marketplace.Date) Add {
-	return Add{About: guest, Text: text, Due: today, listed: news}
+// FromList returns a reminder that a list says a guest will not land on a day. It ends when their record is closed.
+// Every import of that news, on any computer, gives the same reason and day.
+func FromList(guest marketplace.ID, why marketplace.Reason, lands marketplace.Date, text string, today marketplace.Date) Add {
+	return Add{About: guest, Text: text, Due: today, listed: why.String() + " " + lands.String()}
+}
+
+// IsFromList reports whether the note is such a reminder.
+func (n *Note) IsFromList() bool { return n.listed != "" }
+
+// listedWays makes the reader say which is true, because the stay is no longer in doubt once the reminder is done.
+func (n *Note) listedWays() []marketplace.Way {
+	code, _, _ := strings.Cut(n.listed, " ")
+	why, _ := marketplace.ParseReason(code) // FromList wrote it
+	return []marketplace.Way{
+		{Label: "Close their record", Do: marketplace.CloseArrival{Arrival: n.About, Reason: why}, Open: true},
+		{Label: "They are still coming", Do: MarkDone{Note: n.ID}},
+	}
 }
 
 // hasListed reports whether a guest has had a reminder of this news, or has one from a list that is still due.

@@ -138,7 +138,9 @@ func (n *Note) Ways() []marketplace.Way {
 		return []marketplace.Way{{Label: "Reopen", Do: MarkDone{Note: n.ID, Reopen: true}}}
 	}
 	ways := []marketplace.Way{{Label: "Mark as done", Do: MarkDone{Note: n.ID}}}
-	if way, isOffered := n.stay.LeftWay(); isOffered {
+	if n.IsFromList() {
+		ways = n.listedWays()
+	} else if way, isOffered := n.stay.LeftWay(); isOffered {
 		ways = slices.Insert(ways, 0, way)
 	}
 	if !n.Due.IsZero() {

@@ -196,6 +196,8 @@ func (s *Stay) newsDoubt() string {
 		return word.Doubt
 	case slices.ContainsFunc(s.Messages, isForLead):
 		return "A message about this booking has not been read."
+	case slices.ContainsFunc(s.Reminders, func(n diary.Note) bool { return isDue(n) && n.IsFromList() }):
+		return "Your list of arrivals said that they are not coming as planned."
 	case slices.ContainsFunc(s.Reminders, isDue):
 		return "A reminder about the guest is due."
 	}

@@ -284,7 +284,7 @@ func (s *Stay) cost(nights Range) (rent, average Pence) {
 		paid := rentFrom(from, week, nights.Clip(Range{from, until}))
 		rent += paid
 		if first := max(from, s.EmptyUntil); avgWeek > 0 {
-			average += rentFrom(first, avgWeek, nights.Clip(Range{first, until}))
+			s.eachSlept(nights.Clip(Range{first, until}), func(run Range) { average += rentFrom(first, avgWeek, run) })
 		} else {
 			average += paid
 		}

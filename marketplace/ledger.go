@@ -72,7 +72,7 @@ type Stay struct {
 	GuestOrg string
 	Area     string
 	Group    string
-	Paid     Range // the past nights that rent is due for. To count nights, use [Stay.Occupied]
+	Paid     Range // the past nights that rent is due for. To count nights, use [Stay.SleptIn]
 	Planned  Range
 	Week     Pence
 	AvgWeek  Pence
@@ -94,13 +94,30 @@ type Stay struct {
 	Imported      *StayImported // set for a finished stay from a list, which has no Booking
 	SupplyUnknown bool          // it was imported, and neither its room nor its host is in Settle
 
-	EmptyUntil Date // see [EmptyUntil]
+	EmptyUntil Date    // see [EmptyUntil]
+	Away       []Range // the nights that a lead chose to pay as booked, although the guests were elsewhere
 
 	left []GuestLeft // of Persons, those who did not stay to the end
 	dues []Due       // when they land, if any may be late
 }
 
-// Occupied returns the past nights on which somebody slept in the room.
+// SleptIn counts the past nights of a period on which somebody slept in the room.
+func (s *Stay) SleptIn(period Range) (count int) {
+	s.eachSlept(s.Paid.Clip(period), func(run Range) { count += run.Nights() })
+	return count
+}
+
+func (s *Stay) eachSlept(nights Range, take func(Range)) {
+	if nights = s.occupied(nights); len(s.Away) == 0 {
+		take(nights)
+		return
+	}
+	for _, run := range nights.Without(s.Away...) {
+		take(run)
+	}
+}
+
+// Occupied returns the past nights since the guests moved in.
 func (s *Stay) Occupied() Range { return s.occupied(s.Paid) }
 
 func (s *Stay) occupied(nights Range) Range {
@@ -356,16 +373,18 @@ func (g *grouping) count(key groupKey, s *Stay, slept, planned Range) {
 	if s.NotCapped {
 		row.addUncapped(s, slept)
 	}
-	if slept = s.occupied(slept); slept.Nights() == 0 {
+	count := s.SleptIn(slept)
+	if count == 0 {
 		return
 	}
-	row.Nights += slept.Nights()
-	row.NotedLater += s.notedLater(slept, g.end)
+	slept = s.occupied(slept)
+	row.Nights += count
+	row.NotedLater += min(count, s.notedLater(slept, g.end))
 	if s.SavingUnknown() {
-		row.NoAverage += slept.Nights()
+		row.NoAverage += count
 	}
 	if g.by == 0 {
-		g.used.add(s, slept)
+		s.eachSlept(slept, func(run Range) { g.used.add(s, run) })
 	}
 	group.people = g.appendPresent(group.people, s, slept)
 	group.rooms = append(group.rooms, g.room)

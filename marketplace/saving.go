@@ -82,7 +82,7 @@ func (r *NightsRow) addUncapped(s *Stay, slept Range) {
 	s.eachRent(slept, func(at EarlierRent, nights Range) {
 		if at.AvgWeek == 0 {
 			rent, _ := s.cost(nights)
-			r.Uncapped += s.occupied(nights).Nights()
+			r.Uncapped += s.SleptIn(nights)
 			r.UncappedRent += rent
 		}
 	})

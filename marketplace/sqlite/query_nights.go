@@ -22,7 +22,8 @@ func (s *Store) Nights(ctx context.Context, f marketplace.NightsFilter) ([]marke
 		}
 		report, err := a.nightsReport(ctx, f)
 		if err == nil {
-			err = a.eachStay(ctx, stayScope{since: f.From, supply: f.By&marketplace.BySupply != 0 || f.Supply != ""}, report.Add)
+			scope := stayScope{since: f.From, supply: f.By&marketplace.BySupply != 0 || f.Supply != "", away: true}
+			err = a.eachStay(ctx, scope, report.Add)
 		}
 		rows = pageOf(report.Rows(), f.Limit, f.Offset)
 		return err
@@ -52,7 +53,7 @@ func (a *asking) nightsReport(ctx context.Context, f marketplace.NightsFilter) (
 func (s *Store) Stays(ctx context.Context, f marketplace.NightsFilter) ([]marketplace.Stay, error) {
 	var stays []marketplace.Stay
 	err := s.ask(ctx, func(a *asking) error {
-		scope := stayScope{since: f.From, supply: true}
+		scope := stayScope{since: f.From, supply: true, away: f.WithMonth.IsZero()} // rent owed needs no more than the paid nights
 		if !a.seesAll(visibility.Stays) {
 			scope.host = &a.me.Person
 		}
@@ -204,6 +205,7 @@ type stayScope struct {
 	held  bool             // so may rooms with no nights held between then and today
 
 	supply bool // imported stays need that of their rooms
+	away   bool // see [marketplace.Stay.Away]
 }
 
 // ledger returns the stays as of today, both booked and imported. Titles and guests are empty.
@@ -239,8 +241,12 @@ func (a *asking) eachStay(ctx context.Context, scope stayScope, take func(*marke
 		}
 		take(&imported[i])
 	}
+	markAway, err := a.awayMarker(ctx, scope)
+	if err != nil {
+		return err
+	}
 	takeShown := func(s *marketplace.Stay) {
-		if !a.mask.alters(s.Booking) { // its dates and rent would say where the guest is
+		if markAway(s); !a.mask.alters(s.Booking) { // its dates and rent would say where the guest is
 			take(s)
 		}
 	}

@@ -54,7 +54,7 @@ func (s *screen) open(title string, f marketplace.NightsFilter, trim func(*marke
 		grid := xwidget.NewTwoLineGrid([]xwidget.Column[marketplace.Stay]{
 			{Title: "Guest", Cell: s.guestCell},
 			{Title: "Room", Flex: 1.4, Cell: func(r marketplace.Stay) xwidget.Cell { return xwidget.Cell{Text: r.Title, Secondary: r.Area} }},
-			{Title: "Provided", Width: 90, Right: true, Text: func(r marketplace.Stay) string { return strconv.Itoa(r.Occupied().Nights()) }},
+			{Title: "Provided", Width: 90, Right: true, Text: func(r marketplace.Stay) string { return strconv.Itoa(r.SleptIn(r.Paid)) }},
 			{Title: "Planned", Width: 90, Right: true, Text: func(r marketplace.Stay) string { return strconv.Itoa(r.Planned.Nights()) }},
 			{Title: "Rent", Width: 130, Right: true, Cell: func(r marketplace.Stay) xwidget.Cell {
 				return xwidget.Cell{Text: r.Rent().String(), Secondary: weekly(r, r.Week.Week())}
@@ -102,7 +102,7 @@ func sumOf(stays []marketplace.Stay) string {
 	var sum marketplace.NightsRow
 	for i := range stays {
 		s := &stays[i]
-		sum.Nights, sum.Planned = sum.Nights+s.Occupied().Nights(), sum.Planned+s.Planned.Nights()
+		sum.Nights, sum.Planned = sum.Nights+s.SleptIn(s.Paid), sum.Planned+s.Planned.Nights()
 		sum.Rent, sum.Saving = sum.Rent+s.Rent(), sum.Saving+s.Saving()
 		if s.SavingUnknown() {
 			sum.NoAverage += s.Paid.Nights()

@@ -1,0 +1,36 @@
+package sqlite
+
+import (
+	"context"
+	"slices"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/visibility"
+)
+
+// awayMarker returns a function that fills in [marketplace.Stay.Away]. No host's figures show it for their own room,
+// because they may not have been told that their guest has gone.
+func (a *asking) awayMarker(ctx context.Context, scope stayScope) (func(*marketplace.Stay), error) {
+	if !scope.away || !a.seesAll(visibility.Stays) {
+		return func(*marketplace.Stay) {}, nil
+	}
+	lists, err := entriesWhere(ctx, a.querier, "id IN (SELECT entry FROM statement WHERE kind = ?)", marketplace.RentExported{}.Kind())
+	if err != nil {
+		return nil, err
+	}
+	away := map[marketplace.ID][]marketplace.Range{}
+	for _, e := range lists {
+		if list, ok := factIn[*marketplace.RentExported](e); ok {
+			for _, chosen := range list.AsBooked {
+				away[chosen.Booking] = append(away[chosen.Booking], chosen.Nights)
+			}
+		}
+	}
+	return func(s *marketplace.Stay) {
+		if len(away) == 0 || s.HostID == a.me.Person {
+			return
+		}
+		// A departure that was then recorded among those nights says better when the guests went.
+		s.Away = slices.DeleteFunc(slices.Clone(away[s.Booking]), func(nights marketplace.Range) bool { return nights.To > s.Paid.To })
+	}, nil
+}

@@ -14,12 +14,15 @@ func TestAHostWhoIsALeadIsNotShownThatTheirRoomWasPaidAsBooked(t *testing.T) {
 	hostAndLead := invite(t, b.founder, b.c, t.TempDir(), "Hana Moss", "RA2", m.RoleLead|m.RoleHost)
 	evenAll(t, b.founder, b.lead, hostAndLead)
 	hers := b.lodgeNextTo(sure(hostAndLead.Me(t.Context())).Person)
-	chosen := []m.PaidAsBooked{{Booking: hers, Nights: b.dates}}
+	nights := func(reader *sqlite.Store) int { return sure(reader.Nights(t.Context(), m.NightsFilter{}))[0].Nights }
+	before, empty := nights(b.lead), m.Range{From: b.dates.From + 1, To: b.dates.From + 3}
+	chosen := []m.PaidAsBooked{{Booking: hers, Nights: empty}}
 	b.do(b.lead, b.month(b.lead, b.dates.From).PayingAsBooked(chosen).List)
 	evenAll(t, b.founder, b.lead, hostAndLead)
 	for reader, want := range map[*sqlite.Store]int{b.lead: 1, b.founder: 1, hostAndLead: 0} {
 		var file strings.Builder
 		expect.NoError(t, sure(b.month(reader, b.dates.From).Copy()).Writer("csv", false, "Trial", b.c.now)(&file))
 		expect.Equal(t, strings.Count(file.String(), "Paid as booked"), want)
+		expect.Equal(t, nights(reader), before-want*empty.Nights())
 	}
 }

@@ -88,7 +88,7 @@ func (v trialView) HostRent(host marketplace.ID) (rentpaid.Amounts, error) {
 
 // UnsentRent implements [storeparts.Rent]. It includes the stays whose arrival nobody has recorded yet.
 func (x helpIndex) UnsentRent(host marketplace.ID) (marketplace.Date, error) {
-	rent, err := trialView{x.ctx, x.a}.hostRent(host, true)
+	rent, err := trialView(x).hostRent(host, true)
 	return rent.FirstUnsent(), err
 }
 

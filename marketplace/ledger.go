@@ -28,7 +28,7 @@ type NightsFilter struct {
 	Area      string
 	Group     string
 	Follow    bool // count an organisation under its successor
-	WithMonth Date // Stays: only nights in the month of this date
+	WithMonth Date // Stays, for rent owed: only nights in the month of this date, whether or not they were empty
 	Offset    int
 	Limit     int
 	Supply    string // see [Stay.SupplyCode]

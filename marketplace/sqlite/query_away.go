@@ -11,7 +11,7 @@ import (
 // awayMarker returns a function that fills in [marketplace.Stay.Away]. No host's figures show it for their own room,
 // because they may not have been told that their guest has gone.
 func (a *asking) awayMarker(ctx context.Context, scope stayScope) (func(*marketplace.Stay), error) {
-	if !scope.away || !a.seesAll(visibility.Stays) {
+	if !scope.away || scope.rentOnly || !a.seesAll(visibility.Stays) {
 		return func(*marketplace.Stay) {}, nil
 	}
 	lists, err := entriesWhere(ctx, a.querier, "id IN (SELECT entry FROM statement WHERE kind = ?)", marketplace.RentExported{}.Kind())

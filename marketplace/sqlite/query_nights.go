@@ -53,7 +53,7 @@ func (a *asking) nightsReport(ctx context.Context, f marketplace.NightsFilter) (
 func (s *Store) Stays(ctx context.Context, f marketplace.NightsFilter) ([]marketplace.Stay, error) {
 	var stays []marketplace.Stay
 	err := s.ask(ctx, func(a *asking) error {
-		scope := stayScope{since: f.From, supply: true, away: f.WithMonth.IsZero()} // rent owed needs no more than the paid nights
+		scope := stayScope{since: f.From, supply: true, away: true, rentOnly: !f.WithMonth.IsZero()}
 		if !a.seesAll(visibility.Stays) {
 			scope.host = &a.me.Person
 		}
@@ -204,8 +204,9 @@ type stayScope struct {
 	since marketplace.Date // stays that ended earlier may be left out
 	held  bool             // so may rooms with no nights held between then and today
 
-	supply bool // imported stays need that of their rooms
-	away   bool // see [marketplace.Stay.Away]
+	supply   bool // imported stays need that of their rooms
+	away     bool // see [marketplace.Stay.Away]
+	rentOnly bool // it does not matter which nights were empty, and finding those takes time
 }
 
 // ledger returns the stays as of today, both booked and imported. Titles and guests are empty.
@@ -250,9 +251,11 @@ func (a *asking) eachStay(ctx context.Context, scope stayScope, take func(*marke
 			take(s)
 		}
 	}
-	dues, err := a.duesOfLateStays(ctx, landedSince)
-	if err != nil {
-		return err
+	var dues map[marketplace.ID][]marketplace.Due
+	if !scope.rentOnly {
+		if dues, err = a.duesOfLateStays(ctx, landedSince); err != nil {
+			return err
+		}
 	}
 	return a.eachBookedRoom(ctx, condition, args, func(r *marketplace.Room) {
 		for _, b := range r.Bookings {

@@ -62,8 +62,10 @@ func TestThePagesOfTheDemoAgree(t *testing.T) {
 
 	agenda, err := d.store.Agenda(t.Context(), today.Query{Summary: true})
 	expect.NoError(t, err)
+	pressing, err := d.store.Agenda(t.Context(), today.Query{Urgent: true})
+	expect.NoError(t, err)
 	badge := uitest.Find(d.window.Content(), func(i *xwidget.NavItem) bool { return i.Label == "Home" })
-	expect.Equal(t, badge.Count, agenda.Urgent)
+	expect.Equal(t, badge.Count, agenda.Urgent+pressing.ToAnswer)
 
 	desk := tour{uitest.New(t), d.screens()}
 	desk.Person, desk.Time = d.shell.Me(), d.o.Now

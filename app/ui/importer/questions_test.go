@@ -14,12 +14,7 @@ import (
 )
 
 func TestThePreviewAsksBeforeItGuesses(t *testing.T) {
-	t.Setenv("SETTLE_KEYRING", "off")
-	desk := uitest.New(t)
-	founding := setup.Founding{System: "Trial", Person: "Ann Example", Org: "RA2", Roles: m.RoleCoordinator | m.RoleRegistrar | m.RoleLead}
-	store, err := setup.Found(t.Context(), t.TempDir()+"/data", desk.Reference(), founding, sqlite.Options{Now: desk.Now})
-	expect.NoError(t, err)
-	t.Cleanup(func() { expect.NoError(t, store.Close()) })
+	desk, store := newSystem(t)
 	paste := func(rent, question, answer string) {
 		screen := importer.New(desk, store, ui.To(ui.PageImport).Set("what", "rooms").Set("org", "RA2"))
 		desk.Put(screen)
@@ -37,4 +32,16 @@ func TestThePreviewAsksBeforeItGuesses(t *testing.T) {
 	expect.NoError(t, err)
 	expect.Len(t, rooms, 1)
 	expect.Equal(t, []any{rooms[0].Supply, rooms[0].Week}, []any{m.SupplyTrust, m.Pence(9000)})
+}
+
+// newSystem returns a real store whose founder is a lead.
+func newSystem(t *testing.T) (*uitest.Desk, *sqlite.Store) {
+	t.Helper()
+	t.Setenv("SETTLE_KEYRING", "off")
+	desk := uitest.New(t)
+	founding := setup.Founding{System: "Trial", Person: "Ann Example", Org: "RA2", Roles: m.RoleCoordinator | m.RoleRegistrar | m.RoleLead}
+	store, err := setup.Found(t.Context(), t.TempDir()+"/data", desk.Reference(), founding, sqlite.Options{Now: desk.Now})
+	expect.NoError(t, err)
+	t.Cleanup(func() { expect.NoError(t, store.Close()) })
+	return desk, store
 }

@@ -4,23 +4,16 @@ import (
 	"fmt"
 	"testing"
 
-	"settle.example/settle/app/setup"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/importer"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/sqlite"
 )
 
 func TestThePreviewAsksWhetherARowCorrectsARoom(t *testing.T) {
-	t.Setenv("SETTLE_KEYRING", "off")
-	desk := uitest.New(t)
-	founding := setup.Founding{System: "Trial", Person: "Ann Example", Org: "RA2", Roles: m.RoleCoordinator | m.RoleRegistrar | m.RoleLead}
-	store, err := setup.Found(t.Context(), t.TempDir()+"/data", desk.Reference(), founding, sqlite.Options{Now: desk.Now})
-	expect.NoError(t, err)
-	t.Cleanup(func() { expect.NoError(t, store.Close()) })
+	desk, store := newSystem(t)
 	paste := func(street string) {
 		screen := importer.New(desk, store, ui.To(ui.PageImport).Set("what", "rooms").Set("org", "RA2"))
 		desk.Put(screen)

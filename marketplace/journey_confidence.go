@@ -97,10 +97,10 @@ func (a *Arrival) laterReaders(v View, also ...string) readerChoice {
 }
 
 // confidencesDue seals confidences again when the trust has a lead, or a lead has a computer, that cannot open them.
-// It passes over people who appointed themselves.
+// It passes over people who appointed themselves. Only staff do it, because nobody else can tell whether that lead is stopped.
 func (a *Arrival) confidencesDue(v View) ([]Draft, error) {
 	sys, today := v.System(), DateOf(v.Now())
-	if today > a.Facts.keptUntil(sys) || !a.LookedAfterBy(sys, v.Actor(), today) {
+	if today > a.Facts.keptUntil(sys) || !v.Actor().Roles.Has(RoleLead|RoleCoordinator) || !a.LookedAfterBy(sys, v.Actor(), today) {
 		return nil, nil
 	}
 	var owed []origin

@@ -275,3 +275,16 @@ func TestACopyOfAHostsDataDoesNotShowAStoppedLeadTheNextRoom(t *testing.T) {
 	expect.Equal(t, sections(k.hana), before)
 	expect.AtLeast(t, sections(k.lead), before+1)
 }
+
+func TestAPastoralContactDoesNotPassWorriesToAStoppedLead(t *testing.T) {
+	const worry = "She is afraid of her first host."
+	k := newKeeping(t, m.RoleHost)
+	k.hosts()
+	pastoral := k.join("Pia Carer", m.RoleRegistrar) // who cannot read stops
+	k.do(k.lead, m.NameTeam{Arrival: k.guest, Role: m.TeamPastoral, Person: k.person(pastoral)})
+	k.stop()
+	k.do(k.lead, m.RecordAnswers{Arrival: k.guest, Texts: map[m.Field]string{m.FieldWorries: worry}})
+	k.do(pastoral, m.ChangeRoles{Person: k.person(k.hana), Org: "RXX", Roles: m.RoleHost | m.RoleLead})
+	k.wantAll("the pastoral contact's keys", k.keys(pastoral), worry)
+	k.wantNone("the stopped host's keys", k.keys(k.hana), worry)
+}

@@ -66,7 +66,7 @@ type paysCmd struct {
 	Org   organisation `placeholder:"TRUST" help:"The trust whose payment settings you want to see or change. Default: your organisation."`
 	Payer string       `enum:",guest,trust,unset" default:"" placeholder:"guest|trust|unset" help:"Who pays the rent. If you choose “trust”, the trust pays for every night unless you use --nights."`
 	termsFlags
-	From marketplace.Date `placeholder:"DATE" help:"Apply these settings to people whose first night is on or after this date. Default: today."`
+	From marketplace.Date `placeholder:"DATE" help:"Apply these settings to people whose first night is on or after this date. Default: today, or all dates if this is the trust’s first answer."`
 }
 
 // Run sets the default if a flag asks for that, and lists the defaults.

@@ -10,7 +10,7 @@ import (
 // SetDefault records an organisation's usual terms. Terms without a payer end the default.
 type SetDefault struct {
 	Org   string
-	From  marketplace.Date // for people whose first night is this day or later; zero is today
+	From  marketplace.Date // for people whose first night is this day or later; zero is [UsualStart]
 	Terms marketplace.PaymentTerms
 }
 
@@ -19,11 +19,12 @@ func (c SetDefault) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	if _, known := v.System().Orgs[c.Org]; !known {
 		return nil, marketplace.Errorf(marketplace.NotFound, "This organisation is not in the system. Check its code.").On("org")
 	}
-	fact := marketplace.PaymentDefaultSet{Org: c.Org, From: cmp.Or(c.From, marketplace.DateOf(v.Now())), Terms: c.Terms}
+	fact := marketplace.PaymentDefaultSet{Org: c.Org, Terms: c.Terms}
 	facts, err := factsToChange(v, c.Org, fact.Kind())
 	if err = cmp.Or(err, check(c.Terms)); err != nil {
 		return nil, err
 	}
+	fact.From = cmp.Or(c.From, UsualStart(facts, marketplace.DateOf(v.Now())))
 	switch latest := LatestDefault(facts); {
 	case !c.Terms.Until.IsZero():
 		return nil, marketplace.Errorf(marketplace.Invalid, "The trust’s default arrangement cannot have an end date. "+

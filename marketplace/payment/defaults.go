@@ -75,6 +75,15 @@ func Defaults(facts marketplace.PaymentFacts) []marketplace.PaymentDefaultSet {
 	return own
 }
 
+// UsualStart returns when a new default starts, unless it is given a date. A trust's first answer covers all dates, because
+// it may already have guests. Later ones start today.
+func UsualStart(facts marketplace.PaymentFacts, today marketplace.Date) marketplace.Date {
+	if len(Defaults(facts)) == 0 {
+		return marketplace.MinDate
+	}
+	return today
+}
+
 // Replaced returns the start dates of the later defaults that a new one from this date would replace.
 func Replaced(facts marketplace.PaymentFacts, from marketplace.Date) (dates []marketplace.Date) {
 	for _, d := range Defaults(facts) {

@@ -222,5 +222,8 @@ func DescribeDefault(d marketplace.PaymentDefaultSet) string {
 	case t.Payer == marketplace.PayerTrust:
 		terms = "The trust pays for each person’s first " + plural.Of(t.Nights, "night") + ". After that, the " + guest + "."
 	}
+	if d.From == marketplace.MinDate {
+		return terms
+	}
 	return terms + " This applies to people whose first night is on or after " + d.From.Long() + "."
 }

@@ -194,9 +194,16 @@ func EditPaymentDefault(desk ui.Desk, facts marketplace.PaymentFacts) {
 		terms = marketplace.PaymentTerms{Payer: marketplace.PayerTrust, Nights: usualNights}
 	}
 	from := xwidget.NewDateField(nil)
-	from.SetValue(ui.DayOf(marketplace.DateOf(desk.Now())))
-	field := xwidget.NewField("Applies from", "These payment terms will be the default for anyone whose first night is on "+
-		"or after this date. This includes guests who are already booked.", from)
+	hint := "These payment terms will be the default for anyone whose first night is on or after this date. " +
+		"This includes guests who are already booked."
+	start := payment.UsualStart(facts, marketplace.DateOf(desk.Now()))
+	isFirst := start == marketplace.MinDate
+	if isFirst {
+		hint = "Leave this empty to cover all your guests, including those who have already moved in."
+	} else {
+		from.SetValue(ui.DayOf(start))
+	}
+	field := xwidget.NewField("Applies from", hint, from)
 	form, replaces := newTermsForm(terms, "No default", false), xwidget.NewLiveText(xwidget.Strong, "")
 	form.warning = replaces
 	from.OnDate = func(time.Time) {
@@ -209,7 +216,7 @@ func EditPaymentDefault(desk ui.Desk, facts marketplace.PaymentFacts) {
 	}
 	from.OnDate(time.Time{})
 	form.ask(desk, "Who usually pays the rent", "from", field, func(t marketplace.PaymentTerms) marketplace.Command {
-		if ui.DateIn(from).IsZero() {
+		if ui.DateIn(from).IsZero() && (!isFirst || from.Text() != "") {
 			field.SetError("Enter a date, like 1 February 2027.")
 			return nil
 		}

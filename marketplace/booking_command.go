@@ -126,7 +126,8 @@ func (c WithdrawBooking) Decide(v View) ([]Draft, error) {
 	}
 	now := InstantOf(v.Now())
 	if b.StateAt(now).In(StateDraft, StateRequested, StateAccepted) {
-		return append([]Draft{{Subject: r.ID, Fact: &BookingWithdrawn{Booking: b.ID}}}, r.answerWith(b, false, now)...), nil
+		withdrawn := Draft{Subject: r.ID, Fact: &BookingWithdrawn{Booking: b.ID}}
+		return slices.Concat([]Draft{withdrawn}, r.answerWith(b, false, now), b.keepPastNights(r.ID, now.Date())), nil
 	}
 	return nil, b.refuseEnd(v, ReasonOther)
 }
@@ -143,14 +144,15 @@ func (c DeclineBooking) Decide(v View) ([]Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	if now := InstantOf(v.Now()); b.StateAt(now) != StateRequested {
+	now := InstantOf(v.Now())
+	if b.StateAt(now) != StateRequested {
 		return nil, b.refuseEnd(v, c.Reason)
 	}
 	if err := refuseAnswerFor(v, r.Facts.Host); err != nil {
 		return nil, err
 	}
 	declined := Draft{Subject: r.ID, Fact: &BookingDeclined{Booking: b.ID, Reason: c.Reason}}
-	return append([]Draft{declined}, r.answerWith(b, false, InstantOf(v.Now()))...), nil
+	return slices.Concat([]Draft{declined}, r.answerWith(b, false, now), b.keepPastNights(r.ID, now.Date())), nil
 }
 
 // AcceptBooking accepts a request for the host. On the keeper it holds the nights; on another device it writes a
@@ -219,7 +221,7 @@ func (c AcceptBooking) Decide(v View) ([]Draft, error) {
 		d.Fact = &BookingConsented{Booking: b.ID, Via: c.Via}
 		return r.keptAlive(v, []Draft{d}), nil
 	}
-	d.Fact = &KeeperAccepted{Booking: b.ID, By: by, Via: c.Via, Deadline: answerBy(now, b.Facts.Dates.From), Dates: b.Facts.Dates}
+	d.Fact = &KeeperAccepted{Booking: b.ID, By: by, Via: c.Via, Deadline: answerBy(now, b.neededBy()), Dates: b.Facts.Dates}
 	return r.keptAlive(v, append(r.releaseLost(lost, []Range{b.Facts.Dates}), d)), nil
 }
 
@@ -415,7 +417,7 @@ func (c MarkNoShow) Decide(v View) ([]Draft, error) {
 type MoveBooking struct {
 	Booking ID
 	To      ID   // the booking that replaces it
-	On      Date // zero is today, or the first night of the other booking before the arrival
+	On      Date // zero is today, or the first night of the other booking before the arrival or if that was entered late
 	// Finish also confirms the other booking, and records the arrival there of a guest who was staying. It leaves both to
 	// the guest's new trust if they have one.
 	Finish bool
@@ -456,6 +458,9 @@ func (c MoveBooking) Decide(v View) ([]Draft, error) {
 	case b.State == StateArrived:
 		if c.On.IsZero() {
 			c.On = min(now.Date(), b.Dates.To)
+			if to.beganEarlier() && to.ArrivedOn >= b.ArrivedOn {
+				c.On = min(c.On, to.ArrivedOn)
+			}
 		}
 		if c.On > now.Date() || c.On < b.ArrivedOn || c.On > b.Dates.To {
 			return nil, Errorf(Invalid, "Enter the date the guest moved. It must be between %s and today.", b.ArrivedOn.Long()).On("on")

@@ -47,7 +47,7 @@ func (c DraftBooking) Decide(v View) ([]Draft, error) {
 }
 
 // RequestBooking asks the host for a room, for the given arrivals and dates or for those of a draft. Past nights cannot
-// be requested, so they are noted as slept.
+// be requested, so they are noted as slept. They only become a stay of their own if they had another rent.
 type RequestBooking struct {
 	Room     ID
 	Arrivals []ID
@@ -65,6 +65,9 @@ type RequestBooking struct {
 
 // Decide implements [Command].
 func (c RequestBooking) Decide(v View) ([]Draft, error) {
+	if err := c.askIfBegun(v); err != nil {
+		return nil, err
+	}
 	drafts, err := c.decide(v, fit.TooSoon.If(c.ShortNotice))
 	if err != nil {
 		return nil, err
@@ -93,44 +96,49 @@ func (c RequestBooking) decide(v View, waived fit.Findings) ([]Draft, error) {
 	if err := checkDates(c.Dates); err != nil {
 		return nil, err
 	}
-	var drafts []Draft
-	if ahead.Nights() > 0 { // the request goes first, because callers use the first id
-		c.Dates, p.waived = ahead, waived|(fit.Waivable|fit.Untold).If(over.Nights() > 0)
-		if err := p.checkRequest(v, r, c); err != nil {
+	c.Dates, p.waived = ahead, waived|(fit.Waivable|fit.Untold).If(over.Nights() > 0)
+	drafts, err := p.request(v, r, c) // it goes first, because callers use the first id
+	if err != nil || over.Nights() == 0 {
+		return drafts, err
+	}
+	past, err := p.note(v, r, over, c.PastWeek, c.Note)
+	if err != nil {
+		return nil, err
+	}
+	if asked := &drafts[0].Fact.(*BookingRequested).Facts; asked.Week == p.facts.Week {
+		past, asked.Deadline = movedIn(r.ID, SubjectOf(v.Next(0)), over.From), answerBy(InstantOf(v.Now()), ahead.To)
+	}
+	return append(drafts, past), nil
+}
+
+// request drafts a request for nights that are still to come.
+func (p *party) request(v View, r *Room, c RequestBooking) (drafts []Draft, _ error) {
+	if err := p.checkRequest(v, r, c); err != nil {
+		return nil, err
+	}
+	d, err := p.draft(v, r, c.Dates, c.Note)
+	if err != nil {
+		return nil, err
+	}
+	sealed := d.Private.Seal[0].Fields
+	if p.Needs != 0 { // not in a draft or a note: only a host who is asked needs to know
+		sealed[FieldNeeds] = p.Needs.field()
+	}
+	if old := p.takesOver(r, c, DateOf(v.Now())); old != nil {
+		p.facts.Week, sealed[FieldNote] = r.rentToContinue(old), strings.TrimSpace(TakeOverWords+" "+sealed[FieldNote])
+	}
+	if old := p.joins(r, c); old != nil {
+		sealed[FieldNote] = strings.TrimSpace(JoinWords + " " + sealed[FieldNote])
+		p.facts.Week = r.rentToContinue(old)
+		if drafts, err = old.makeWay(v, r, &p.facts); err != nil {
 			return nil, err
-		}
-		d, err := p.draft(v, r, ahead, c.Note)
-		if err != nil {
-			return nil, err
-		}
-		if p.Needs != 0 { // not in a draft or a note: only a host who is asked needs to know
-			d.Private.Seal[0].Fields[FieldNeeds] = p.Needs.field()
-		}
-		if old := p.takesOver(r, c, DateOf(v.Now())); old != nil {
-			sealed := d.Private.Seal[0].Fields
-			p.facts.Week, sealed[FieldNote] = r.rentToContinue(old), strings.TrimSpace(TakeOverWords+" "+sealed[FieldNote])
-		}
-		if old := p.joins(r, c); old != nil {
-			sealed := d.Private.Seal[0].Fields
-			sealed[FieldNote] = strings.TrimSpace(JoinWords + " " + sealed[FieldNote])
-			p.facts.Week = r.rentToContinue(old)
-			if drafts, err = old.makeWay(v, r, &p.facts); err != nil {
-				return nil, err
-			}
-		}
-		d.Fact = &BookingRequested{Booking: c.Booking, Facts: p.facts}
-		drafts = slices.Concat([]Draft{d}, drafts, p.withdrawals(r, InstantOf(v.Now()), ahead))
-		if !c.Instead.IsZero() {
-			booking := cmp.Or(c.Booking, SubjectOf(v.Next(0)))
-			drafts = append(drafts, Draft{Fact: &MovePlanned{Org: p.facts.GuestOrg, Booking: booking, Instead: c.Instead}})
 		}
 	}
-	if over.Nights() > 0 {
-		d, err := p.note(v, r, over, c.PastWeek, c.Note)
-		if err != nil {
-			return nil, err
-		}
-		drafts = append(drafts, d)
+	d.Fact = &BookingRequested{Booking: c.Booking, Facts: p.facts}
+	drafts = slices.Concat([]Draft{d}, drafts, p.withdrawals(r, InstantOf(v.Now()), c.Dates))
+	if !c.Instead.IsZero() {
+		booking := cmp.Or(c.Booking, SubjectOf(v.Next(0)))
+		drafts = append(drafts, Draft{Fact: &MovePlanned{Org: p.facts.GuestOrg, Booking: booking, Instead: c.Instead}})
 	}
 	return drafts, nil
 }

@@ -60,7 +60,7 @@ func (x *correcting) bookAgain(r *Room, old *Booking) error {
 	case asks && x.Agreed:
 		return x.agreeAgain(v, request, nights)
 	case begun:
-		x.batch.take([]Draft{{Fact: &StayNoted{Room: r.ID, Booking: request, Came: nights.From}}})
+		x.batch.take([]Draft{movedIn(r.ID, request, nights.From)})
 	}
 	return nil
 }

@@ -19,7 +19,7 @@ func (r *Room) confirmBy(request *Booking, now Instant) Instant {
 	if r.madeWayFor(request) != nil {
 		return startOf(min(request.Dates.To+BookingKept, MaxDate))
 	}
-	return answerBy(now, request.Facts.Dates.From)
+	return answerBy(now, request.neededBy())
 }
 
 // ConfirmDue returns when the lead should confirm an accepted booking, even if it would not expire then.

@@ -32,19 +32,19 @@ func TestFinishingAMove(t *testing.T) {
 	lead, host := func(m *market) *markettest.Device { return m.lead }, func(m *market) *markettest.Device { return m.host }
 	for name, c := range map[string]struct {
 		by         func(*market) *markettest.Device
-		from, on   marketplace.Date // the first night asked for 2 days later, when only today can be booked, and the date entered
+		from, on   marketplace.Date // the night that the new room is requested for, and the date entered
 		left, came marketplace.Date
 		state      marketplace.BookingState
 	}{
-		"today":             {lead, day(12, 14), 0, day(12, 16), day(12, 16), marketplace.StateArrived},
-		"yesterday":         {lead, day(12, 14), day(12, 15), day(12, 15), day(12, 16), marketplace.StateArrived},
-		"after staying on":  {lead, day(1, 5), day(1, 6), day(1, 4), day(1, 7), marketplace.StateArrived},
-		"by the first host": {host, day(12, 14), day(12, 15), day(12, 15), 0, marketplace.StateAccepted},
+		"today":             {lead, day(12, 16), 0, day(12, 16), day(12, 16), marketplace.StateArrived},
+		"yesterday":         {lead, day(12, 16), day(12, 15), day(12, 15), day(12, 16), marketplace.StateArrived},
+		"after staying on":  {lead, day(1, 7), day(1, 6), day(1, 4), day(1, 7), marketplace.StateArrived},
+		"by the first host": {host, day(12, 16), day(12, 15), day(12, 15), 0, marketplace.StateAccepted},
 	} {
 		t.Run(name, func(t *testing.T) {
 			m := newMarket(t)
 			old := m.movedIn()
-			m.AdvanceTo(c.from + 2)
+			m.AdvanceTo(c.from)
 			next := m.acceptedInstead(old, nights(c.from, c.from+28))
 			c.by(m).Do(marketplace.MoveBooking{Booking: old, To: next, On: c.on, Finish: true})
 			expect.Equal(t, m.Booking(old).State, marketplace.StateMoved)
@@ -53,6 +53,17 @@ func TestFinishingAMove(t *testing.T) {
 			expect.Equal(t, m.Booking(next).ArrivedOn, c.came)
 		})
 	}
+}
+
+func TestAMoveThatIsEnteredLateCountsEachNightOnce(t *testing.T) {
+	m := newMarket(t)
+	old, moved := m.movedIn(), day(12, 14)
+	m.AdvanceTo(moved + 2)
+	next := m.acceptedInstead(old, nights(moved, moved+28))
+	m.lead.Do(marketplace.MoveBooking{Booking: old, To: next, Finish: true})
+	expect.Equal(t, m.Booking(old).LeftOn, moved)
+	expect.Equal(t, m.Booking(next).ArrivedOn, moved)
+	expect.Equal(t, m.Booking(next).State, marketplace.StateArrived)
 }
 
 func TestAMoveBeforeTheArrivalOnlyConfirmsTheNewRoom(t *testing.T) {

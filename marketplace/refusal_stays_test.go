@@ -106,6 +106,9 @@ var requestRefusals = refusals{
 	"has paused": func(s *refusal) {
 		s.do(s.host, m.MoveRoom{Room: s.room, To: m.RoomPaused}).no(s.lead, s.request(5, 7)).anotherRoom()
 	},
+	"really lives there now": func(s *refusal) {
+		s.do(s.host, m.MoveRoom{Room: s.room, To: m.RoomPaused}).no(s.lead, s.request(-3, 7)).way()
+	},
 	"has suspended": func(s *refusal) {
 		s.other = s.arrival // who is booked there
 		s.do(s.Founder, m.MoveRoom{Room: s.room, To: m.RoomSuspended}).no(s.lead, s.request(40, 28)).anotherRoom()

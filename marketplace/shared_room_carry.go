@@ -16,10 +16,14 @@ func (r *Room) SharingRentWarning(b *Booking) string {
 		"After the host accepts, Settle will ask them to agree the lower rent again. Until they do, each night costs the listed rent."
 }
 
-// StaysOn reports whether a booking's guests keep the room when it ends, because the next booking adds a guest.
+// StaysOn reports whether a booking's guests keep the room when it ends. The next booking may add a guest.
 func (r *Room) StaysOn(b *Booking) bool {
 	return slices.ContainsFunc(r.Bookings, func(next *Booking) bool {
-		return next.State.In(StateAccepted, StateConfirmed) && next.Dates.From == b.Dates.To && b.isJoinedBy(&next.Facts)
+		if next.Dates.From != b.Dates.To {
+			return false
+		}
+		restOfStay := next.State.In(StateConfirmed, StateArrived) && b.LeftOn == b.Dates.To && slices.Equal(next.Guests(), b.Guests())
+		return restOfStay || next.State.In(StateAccepted, StateConfirmed) && b.isJoinedBy(&next.Facts)
 	})
 }
 

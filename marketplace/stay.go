@@ -306,11 +306,3 @@ func (p *party) note(v View, r *Room, nights Range, week Pence, text string) (Dr
 	d.Subject, d.Fact = ID{}, &StayNoted{Room: r.ID, Came: nights.From, Left: nights.To, Facts: p.facts}
 	return d, nil
 }
-
-// continues reports whether a booking is the rest of a stay whose past nights were noted when it was requested.
-func (r *Room) continues(b *Booking) bool {
-	return slices.ContainsFunc(r.Bookings, func(past *Booking) bool {
-		return past.RequestedAt.IsZero() && past.LeftOn == b.Dates.From && past.Facts.Deadline.Date() == b.RequestedAt.Date() &&
-			slices.Equal(past.Facts.People, b.Facts.People)
-	})
-}

@@ -7,12 +7,8 @@ import (
 	"settle.example/settle/internal/fit"
 )
 
-const (
-	// livingThere would refuse a request, but not a guest who has moved in. Only a recorded guest gets help to move.
-	livingThere = fit.Stopped | fit.Barred | fit.NotLive | fit.HostLeft | fit.TooLong
-	// checkFirst leaves a future stay as a request, for the lead to look at.
-	checkFirst = fit.Stopped | fit.Traceable | fit.NeverSuggest&^(fit.Requests|fit.TurnedDown|fit.JustDeclined|fit.WomenOnly)
-)
+// checkFirst leaves a future stay as a request, for the lead to look at.
+const checkFirst = fit.Stopped | fit.Traceable | fit.NeverSuggest&^(fit.Requests|fit.TurnedDown|fit.JustDeclined|fit.WomenOnly)
 
 // book drafts the booking of a current or future stay.
 func (f *StayImported) book(b *batchView, confirmed bool) ([]Draft, error) {
@@ -29,14 +25,13 @@ func (f *StayImported) book(b *batchView, confirmed bool) ([]Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	request[0].Fact.(*BookingRequested).Facts.Week = f.Week
-	ahead := request
-	if begun { // the arrival will add the past nights to this booking
-		ahead = request[:len(request)-1]
-		request[len(ahead)].Fact.(*StayNoted).Facts.Week = f.Week
+	asked, id := &request[0].Fact.(*BookingRequested).Facts, SubjectOf(b.Next(len(prices)))
+	asked.Week = f.Week
+	if begun { // all the nights have one rent
+		request[len(request)-1], asked.Deadline = movedIn(r.ID, id, f.Nights.From), answerBy(InstantOf(b.Now()), f.Nights.To)
 	}
 	if begun || confirmed {
-		agreed, err := f.agree(b, SubjectOf(b.Next(len(prices))), slices.Concat(prices, ahead))
+		agreed, err := f.agree(b, id, slices.Concat(prices, request))
 		if err == nil {
 			return append(b.drafts, agreed...), nil
 		}
@@ -69,7 +64,7 @@ func (f *StayImported) listRent(v View, r *Room) ([]Draft, error) {
 		return nil, err
 	case err != nil, f.Week > r.Week, restorable != Applied:
 		return nil, Errorf(Invalid, "This room is offered at %s. Ask whoever manages the listing to change its rent to %s, "+
-			"then import this stay again.", r.Week.Week(), f.Week.Week()).On("rent")
+			"then try again.", r.Week.Week(), f.Week.Week()).On("rent")
 	}
 	return append(price, Draft{Subject: r.ID, Fact: &RoomPriced{Week: r.Week, Cap: r.Cap}}), nil
 }
@@ -120,11 +115,11 @@ func confirmStay(v View, booking ID, from Date) ([]Draft, error) {
 	if from >= b.Facts.Dates.From {
 		return ConfirmBooking{Booking: b.ID}.Decide(v)
 	}
-	return []Draft{
-		{Subject: r.ID, Fact: &BookingConfirmed{Booking: b.ID}},
-		{Fact: &StayNoted{Room: r.ID, Booking: b.ID, Came: from}},
-		{Subject: r.ID, Fact: &BookingArrivedOn{Booking: b.ID, On: b.Dates.From}},
-	}, nil
+	confirmed := Draft{Subject: r.ID, Fact: &BookingConfirmed{Booking: b.ID}}
+	if !b.ArrivedOn.IsZero() {
+		return []Draft{confirmed}, nil
+	}
+	return []Draft{confirmed, movedIn(r.ID, b.ID, from), {Subject: r.ID, Fact: &BookingArrivedOn{Booking: b.ID, On: b.Dates.From}}}, nil
 }
 
 // agreement returns the [StayAgreed] of a booking that is waiting to be confirmed, or nil.
@@ -194,9 +189,12 @@ func (r *Room) sleptDue(v View) ([]Draft, error) {
 		if agreed == nil {
 			continue
 		}
+		if b.beganEarlier() {
+			return b.keepPastNights(r.ID, b.Facts.Dates.From), nil
+		}
 		past := Range{agreed.From, b.Facts.Dates.From}
 		isNoted := func(o *Booking) bool { return o.Facts.Dates == past && slices.Equal(o.Facts.People, b.Facts.People) }
-		if past.Nights() <= 0 || slices.ContainsFunc(r.Bookings, isNoted) { // even if somebody has taken them back since
+		if past.Nights() <= 0 || !b.ArrivedOn.IsZero() || slices.ContainsFunc(r.Bookings, isNoted) { // even if somebody has taken them back since
 			continue
 		}
 		due, err := NoteStay{Room: r.ID, Arrivals: b.Facts.People, Nights: past}.decide(v)

@@ -136,13 +136,9 @@ func TestNotedInARequest(t *testing.T) {
 	expect.Len(t, r.Began, 2)
 	expect.Equal(t, l.Booking(r.Began[0]).State, marketplace.StateRequested)
 	expect.Equal(t, l.Booking(r.Began[0]).Dates, l.Stay(0, 3))
-	if l.slept()[r.Began[1]] != 1 {
-		t.Errorf("the nights are %v", l.slept())
-	}
-	l.host.Do(marketplace.MarkLeft{Booking: r.Began[1], On: today - 1}) // it was the wrong room
-	if l.slept()[r.Began[1]] != 0 {
-		t.Errorf("taken back, the nights are %v", l.slept())
-	}
+	expect.Equal(t, l.slept()[r.Began[0]], 1)
+	l.host.Do(marketplace.MarkLeft{Booking: r.Began[0], On: today - 1}) // it was the wrong room
+	expect.Equal(t, l.slept()[r.Began[0]], 0)
 	l.refused(l.lead, marketplace.RequestBooking{Room: l.room, Arrivals: []marketplace.ID{arrival}, Dates: marketplace.Range{From: today - 800, To: today - 790}}, marketplace.Invalid)
 	l.CheckRefold(2, 6)
 }

@@ -376,7 +376,7 @@ func (c ClockOff) Endangers(command Command) bool {
 	}
 	switch command := command.(type) {
 	case RequestBooking, AddGuest, AcceptBooking, ConfirmBooking, ProposeChange, AnswerChange, CallHosts, AcceptExpired, BookOwnRoom,
-		BookByPhone, CorrectBooking, AskVolunteer, AnswerPairing, AcceptPairing, interface{ SetsDeadline() }:
+		BookByPhone, BookCurrentStay, CorrectBooking, AskVolunteer, AnswerPairing, AcceptPairing, interface{ SetsDeadline() }:
 		return c.Ahead.Abs() > clockAskAbove
 	case Batch:
 		return slices.ContainsFunc(command.Commands, c.Endangers)

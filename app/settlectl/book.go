@@ -1,16 +1,9 @@
 package main
 
 import (
-	"cmp"
 	"errors"
-	"slices"
-	"strings"
 
-	"settle.example/settle/internal/feature/news"
-	"settle.example/settle/internal/feature/ownroom"
-	"settle.example/settle/internal/feature/phonecall"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -106,139 +99,6 @@ func (e *env) printBooking(d *marketplace.BookingDetail, mailto string) error {
 			p.f("If the host rarely opens Settle, email them with this link:\n%s\n", mailto)
 		}
 	})
-}
-
-// bookRequestCmd asks for a room.
-type bookRequestCmd struct {
-	Room    string           `required:"" placeholder:"ROOM" help:"The ID of the room. You can enter just the first 6 characters."`
-	Arrival []string         `required:"" placeholder:"ARRIVAL" help:"The ID of the arrival. You can enter just the first 6 characters. Repeat this option for each person who will share the room."`
-	Arrive  marketplace.Date `required:"" placeholder:"DATE" help:"The first night of the stay. If any nights are in the past, Settle records that the guest stayed on those nights."`
-	Leave   marketplace.Date `required:"" placeholder:"DATE" help:"The leaving date."`
-	Note    string           `help:"A note for the host."`
-	Draft   bool             `help:"Save the request as a draft. Send it later with settlectl book send."`
-	Instead string           `placeholder:"BOOKING" help:"The ID of the booking that this request replaces."`
-	OwnRoom bool             `help:"Accept and confirm the booking too. The room must belong to the guest’s trust."`
-	Told    bool             `help:"Record that you have told the host that the last guest left these nights early. Check first that it is safe."`
-
-	Rent marketplace.Pence `placeholder:"AMOUNT" help:"The weekly rent of nights in the past, such as £95. Default: the rent that was listed on the first night."`
-}
-
-// Run asks for it.
-func (c *bookRequestCmd) Run(e *env) error {
-	isPast := !c.Draft && c.Arrive < marketplace.DateOf(e.time())
-	if c.Rent != 0 && !isPast {
-		return usageError{errors.New("--rent is only for nights in the past. A request uses the listed rent")}
-	}
-	if c.OwnRoom && (c.Draft || c.Instead != "") {
-		return usageError{errors.New("--own-room cannot be used with --draft or --instead")}
-	}
-	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
-		room, err := e.room(s, c.Room)
-		if err != nil {
-			return err
-		}
-		request := marketplace.RequestBooking{Room: room, Dates: marketplace.Range{From: c.Arrive, To: c.Leave}, Note: c.Note, PastWeek: c.Rent}
-		if request.Arrivals, err = resolveEach(s, c.Arrival, e.arrival); err != nil {
-			return err
-		}
-		if c.Instead != "" {
-			if request.Instead, err = e.booking(s, c.Instead); err != nil {
-				return err
-			}
-		}
-		if err := e.confirmTraceable(s, request.Arrivals); err != nil {
-			return err
-		}
-		if request.Told, err = c.tellHost(e, s, request); err != nil {
-			return err
-		}
-		var command marketplace.Command = request
-		if c.Draft {
-			command = marketplace.DraftBooking{Room: room, Arrivals: request.Arrivals, Dates: request.Dates, Note: c.Note}
-		}
-		if c.OwnRoom {
-			command = marketplace.BookOwnRoom{Room: room, Request: request}
-		}
-		receipt, err := e.do(s, command)
-		if err != nil {
-			return err
-		}
-		if c.OwnRoom {
-			return e.printOwnBooking(s, receipt.Began[0])
-		}
-		if isPast {
-			if err := e.sayPastRent(s, receipt, room); err != nil {
-				return err
-			}
-		}
-		mail := ""
-		if !c.Draft {
-			if mail, err = e.mailto(s, me, receipt.Began[0]); err != nil {
-				return err
-			}
-		}
-		return e.printBookingState(s, receipt.Began[0], mail)
-	})
-}
-
-// tellHost prints the news that has to come before a request, and returns its record if the user has given it.
-func (c *bookRequestCmd) tellHost(e *env, s *sqlite.Store, request marketplace.RequestBooking) (marketplace.RecordNotices, error) {
-	first, err := phonecall.DepartureBefore(e.ctx, s, request)
-	if err != nil || first.Told == nil || c.Draft {
-		return nil, err
-	}
-	if !c.Told {
-		e.say("%s\n%s\nOnce you have told the host, run settlectl book request again with --told.", news.CheckSafe, first.Say)
-		return nil, nil
-	}
-	e.say("%s", first.Say)
-	return first.Told, nil
-}
-
-func (e *env) printOwnBooking(s *sqlite.Store, id marketplace.ID) error {
-	d, err := s.BookingDetail(e.ctx, id)
-	if err != nil {
-		return err
-	}
-	if d.State == marketplace.StateRequested {
-		e.say("This room is not booked yet. %s", ownroom.Waits)
-	}
-	e.warned = append(e.warned, d.Cautions...) // they were said before booking, in other words
-	return e.printBooking(&d, "")
-}
-
-// confirmTraceable asks first, because a request cannot be taken off other computers. A script only gets the warning.
-func (e *env) confirmTraceable(s *sqlite.Store, guests []marketplace.ID) error {
-	traceable := func(id marketplace.ID) bool {
-		d, err := s.ArrivalDetail(e.ctx, id)
-		return err == nil && d.Traceable
-	}
-	if !atTerminal() || !slices.ContainsFunc(guests, traceable) {
-		return nil
-	}
-	e.warnOnce(marketplace.TraceWarning)
-	return e.confirm("Do you still want to request this room?", "The room has not been requested.")
-}
-
-// mailto returns a ready message that asks the host to answer a request.
-func (e *env) mailto(s *sqlite.Store, me marketplace.Me, booking marketplace.ID) (string, error) {
-	d, err := s.BookingDetail(e.ctx, booking)
-	if err != nil || d.State == marketplace.StateCompleted { // noted: there is nothing to ask
-		return "", err
-	}
-	ref, err := e.reference()
-	if err != nil {
-		return "", err
-	}
-	letter := d.MailToHost(me, ref, marketplace.InstantOf(e.time()))
-	pay, err := s.WhoPays(e.ctx, d.Booking)
-	letter.Pays = strings.Join(pay.ForReader(true), " ")
-	notices, noticesErr := s.Notices(e.ctx, booking)
-	link, text := notice.MailToHost(notices, letter, marketplace.InstantOf(e.time()))
-	if notice.NeedsPasting(link) {
-		e.say("The email to the host is too long for a link, so paste this text into it:\n\n%s\n", text)
-	}
-	return link, cmp.Or(err, noticesErr)
 }
 
 // bookSendCmd sends a draft.

@@ -2,6 +2,7 @@ package main
 
 import (
 	"errors"
+	"slices"
 
 	"settle.example/settle/internal/feature/correction"
 	"settle.example/settle/marketplace"
@@ -129,18 +130,18 @@ func correctionLine(c marketplace.CorrectBooking) string {
 }
 
 // sayPastRent says which rent a request used for nights that have passed.
-func (e *env) sayPastRent(s *sqlite.Store, receipt marketplace.Receipt, room marketplace.ID) error {
-	var stay marketplace.ID // the last entry about the room; any after it say who pays
-	for i, subject := range receipt.Subjects {
-		if subject == room {
-			stay = receipt.Began[i]
-		}
+func (e *env) sayPastRent(s *sqlite.Store, request marketplace.RequestBooking) error {
+	rows, err := s.Bookings(e.ctx, marketplace.BookingFilter{Room: request.Room, Arrival: request.Arrivals[0]})
+	i := slices.IndexFunc(rows, func(b marketplace.BookingRow) bool { return b.ArrivedOn == request.Dates.From && b.LeftOn != b.ArrivedOn })
+	if err != nil || i < 0 {
+		return err
 	}
+	stay := rows[i].Booking
 	d, err := s.BookingDetail(e.ctx, stay)
 	if err != nil {
 		return err
 	}
 	e.say("The rent from %s is %s (%s in total). If that is wrong, run: settlectl book correct %s --rent AMOUNT",
-		d.Dates, d.Week.Week(), d.Total, short(stay))
+		d.WholeStay(), d.Week.Week(), d.Total, short(stay))
 	return nil
 }

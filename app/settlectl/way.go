@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"settle.example/settle/internal/feature/caution"
@@ -97,6 +98,9 @@ func commandLine(c marketplace.Command) string {
 	switch c := c.(type) {
 	case marketplace.RequestBooking:
 		return requestLine(c)
+	case marketplace.BookCurrentStay:
+		request := requestLine(marketplace.RequestBooking{Room: c.Room, Arrivals: c.Arrivals, Dates: c.Nights, PastWeek: c.Week})
+		return request + " --lives-there"
 	case rentpaid.CheckAndExport:
 		return words("owed --org", c.Org, "--month", c.Month.Time().Format("2006-01"), "--out FILE --as-planned")
 	case rentpaid.ViewBooking:
@@ -361,7 +365,7 @@ func requestLine(c marketplace.RequestBooking) string {
 		who = append(who, "--instead "+short(c.Instead))
 	}
 	return words("book request --room", orWord(c.Room, "ROOM"), strings.Join(who, " "),
-		flag("arrive", c.Dates.From), flag("leave", c.Dates.To))
+		flag("arrive", c.Dates.From), flag("leave", c.Dates.To), known(c.PastWeek > 0, "--rent "+strconv.Itoa(int(c.PastWeek))))
 }
 
 // words joins the non-empty parts into a settlectl line.

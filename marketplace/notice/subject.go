@@ -68,7 +68,7 @@ func (n *Notice) ifRepeated() string {
 func (n *Notice) firstDay() marketplace.Date {
 	switch {
 	case !n.Room.IsZero():
-		return n.Dates.From
+		return marketplace.BookingRow{Dates: n.Dates, ArrivedOn: n.arrived}.WholeStay().From
 	case !n.Meeting.IsZero():
 		return n.pickupDay()
 	}

@@ -155,6 +155,9 @@ func (a *Agreement) couldTheyStay() string {
 	if !a.takesLodgers {
 		where = "in your room"
 	}
+	if !a.arrived.IsZero() {
+		return fmt.Sprintf("Could %s go on staying %s until %s?", who, where, a.Dates.To.DayAndMonth())
+	}
 	return fmt.Sprintf("Could %s stay %s for %s?", who, where, plural.Of(a.stay().Rows(payment.ToHost).Nights.Nights(), "night"))
 }
 

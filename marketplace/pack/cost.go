@@ -32,7 +32,7 @@ func (p *Pack) cost(isTotal bool) []string {
 	var rent, deposit marketplace.Pence
 	var paid, all int // nights
 	var from marketplace.Date
-	for _, s := range p.stays {
+	for _, s := range slices.Concat(p.earlier, p.stays) {
 		if !s.pay.Recorded() {
 			return []string{"Not confirmed yet", "Ask us before you pay anything."}
 		}

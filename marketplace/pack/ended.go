@@ -2,18 +2,21 @@ package pack
 
 import (
 	"context"
+	"slices"
 
 	"settle.example/settle/internal/feature/news"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"
 )
 
-// readEnded finds the stays that the guest left early, for as long as their rent may still be unsettled.
+// readEnded finds the stays that the guest left early, for as long as their rent may still be unsettled. It also finds
+// the first part of a stay that has 2 bookings.
 func (p *Pack) readEnded(ctx context.Context, from Source) error {
 	guest := p.Arrival.Arrival
 	for _, b := range p.Arrival.Bookings {
 		isCurrent := b.LeftOn.IsZero() && p.Journey.CountsOn(b.Booking)
-		if b.ArrivedOn.IsZero() || isCurrent || b.Dates.To+news.DepartureDays < p.Journey.Today {
+		continues := b.LeftOn == b.Dates.To && slices.ContainsFunc(p.stays, func(s stay) bool { return s.Room == b.Room && s.Dates.From == b.LeftOn })
+		if b.ArrivedOn.IsZero() || isCurrent || !continues && b.Dates.To+news.DepartureDays < p.Journey.Today {
 			continue
 		}
 		s, err := readStay(ctx, from, b, guest, 0)
@@ -23,6 +26,8 @@ func (p *Pack) readEnded(ctx context.Context, from Source) error {
 		own := marketplace.OwnNights(s.Fold.Days().Paid, guest, s.Fold.GuestsLeft)
 		if own.Nights() > 0 && own.To < b.Dates.To {
 			p.ended = append(p.ended, s.pay.Rows(payment.ToGuest))
+		} else if continues && s.pay.Recorded() {
+			p.earlier = append(p.earlier, s)
 		}
 	}
 	return nil

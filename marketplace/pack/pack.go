@@ -57,6 +57,7 @@ type Pack struct {
 	avoided      []marketplace.ID // see [safety.AvoidedMembers]
 	stoppedStays []stay           // left out of stays
 	ended        []payment.Rows   // of stays that she left early
+	earlier      []stay           // bookings that have ended, but that one of the stays continues
 
 	leadPhone      string // from the contact details of the responsible lead
 	leadPhoneSince marketplace.Clock

@@ -146,7 +146,7 @@ func newFinder(ctx context.Context, a *asking, search marketplace.RoomSearch) (*
 	if err != nil {
 		return nil, err
 	}
-	if dates == (marketplace.Range{}) || late && !search.Suggest {
+	if dates == (marketplace.Range{}) || (late || dates.From < a.today) && !search.Suggest {
 		atMostMin, notice = math.MaxInt32, math.MaxInt32
 	}
 	supply := 0

@@ -15,7 +15,7 @@ import (
 const (
 	// endedEarly is true of booking b unless it was entered, or removed as a mistake, when it was already over.
 	endedEarly = `(b.left_on BETWEEN 1 AND b.ends - 1 AND (b.news_at > b.asked_at OR b.left_on >= b.asked_at / 86400)
-		AND NOT (b.state = {booking: cancelled} AND b.left_on = b.arrived_on AND b.ends <= b.news_at / 86400))`
+		AND b.state <> {booking: declined} AND NOT (b.state = {booking: cancelled} AND b.left_on = b.arrived_on AND b.ends <= b.news_at / 86400))`
 
 	// earlyDeparture is the day on which b ended early, or else the last on which a sharer left it early. It may be NULL.
 	earlyDeparture = `iif(` + endedEarly + `, b.left_on, iif(b.guests_at > 0,

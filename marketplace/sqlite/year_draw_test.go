@@ -58,6 +58,7 @@ var notDrawn = map[string]string{
 	"the simulated year runs it, because it needs whole months": "payment.markPaid payment.markPayee payment.paidOutside",
 	"TestRentClerk runs it, because it needs whole months":      "rentpaid.MarkNet",
 	"changeUnrecordedStays draws it from a task":                "movedin.Stayed movedin.Never",
+	"importStay draws it":                                       "marketplace.BookCurrentStay",
 	"upsetFirstNights draws it":                                 "resident.Start",
 	"no promise depends on a photo":                             "marketplace.AddPhoto marketplace.RemovePhoto",
 	"only a guardian can read what it writes":                   "marketplace.SealLetter",

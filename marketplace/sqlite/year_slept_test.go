@@ -135,7 +135,7 @@ func (w *week) isListedArrival(f *m.StayNoted) bool {
 	return !f.Came.IsZero() && f.Left.IsZero() && f.Came == w.guest(w.stay(f.Booking).Facts.People[0]).listed.From
 }
 
-// importStay lists a guest who moved in a few days ago, with any host.
+// importStay lists or books a guest who moved in a few days ago, with any host.
 func (w *week) importStay() {
 	room := anyOf(w, inOrder(w.rooms)...)
 	nights := m.Range{From: w.today() - 2, To: w.today() + anyOf[m.Date](w, 1, 1, 5)}
@@ -144,9 +144,11 @@ func (w *week) importStay() {
 	org := arrival.Facts.Org
 	g := w.guest(w.must(w.leads[org], arrival))
 	g.listed = nights
-	w.attempt(w.leads[org], m.ImportStay{Guests: []m.StayGuest{{Arrival: g.ID}}, Traces: "none", Stay: m.StayImported{
+	imported := m.ImportStay{Guests: []m.StayGuest{{Arrival: g.ID}}, Traces: "none", Stay: m.StayImported{
 		Org: org, HostOrg: org, Stay: g.ID, Group: "nurse", Room: room.ID, Nights: nights, Week: room.Week,
-	}})
+	}}
+	booked := m.BookCurrentStay{Room: room.ID, Arrivals: []m.ID{g.ID}, Nights: nights, Week: room.Week, LivesThere: true}
+	w.attempt(w.leads[org], anyOf[m.Command](w, imported, booked))
 	w.shareAll()
 	stays := w.staysOf(g)
 	if len(stays) == 0 {

@@ -146,7 +146,7 @@ func (r *reader) requestText(b booking, row marketplace.BookingRow) text {
 	}
 	rival := r.rivalNote(b.ID)
 	t := text{
-		title:  fmt.Sprintf("%s would like to stay in %s from %s", row.Guest, room, row.Dates),
+		title:  fmt.Sprintf("%s would like to stay in %s from %s", row.Guest, room, row.WholeStay()),
 		detail: sentences(which, r.whoPays(b.ID), by, standIn, rival),
 	}
 	if b.Host != r.me.Person {
@@ -154,7 +154,7 @@ func (r *reader) requestText(b booking, row marketplace.BookingRow) text {
 		if standIn != "" {
 			t.short.Title = fmt.Sprintf("Ask %s whether %s can stay", row.HostName, row.Guest)
 		}
-		t.short.Detail = sentences(row.Dates.String()+".", answerBy(row.AnswerBy(r.now)), rival)
+		t.short.Detail = sentences(row.WholeStay().String()+".", answerBy(row.AnswerBy(r.now)), rival)
 	}
 	return t
 }

@@ -103,7 +103,7 @@ func (s *booking) openBooking() {
 // isByPhone includes a host who uses Settle, if a request cannot be sent before a call.
 func (s *booking) isByPhone() bool {
 	me := s.desk.Me().Person
-	if s.isOwnRoom() || !phonecall.MayAnswer(s.host, me) {
+	if s.isOwnRoom() || s.hasBegun(s.stay.Dates) || !phonecall.MayAnswer(s.host, me) {
 		return false
 	}
 	return phonecall.IsUsual(s.host, me) || s.finds(fit.TooSoon|fit.Untold, s.stay.Dates)

@@ -39,7 +39,9 @@ func newStayForm(s *booking) *stayForm {
 	}
 	f.dates = xwidget.NewDateRangeField(func(_, _ time.Time) { f.changed() })
 	f.dates.SetNow(s.desk.Now)
-	f.dates.Arrive.Min = s.today().Time()
+	if !s.stay.Instead.IsZero() { // a move that has happened is recorded on the old booking
+		f.dates.Arrive.Min = s.today().Time()
+	}
 	if s.stay.Whole() {
 		f.dates.SetValue(s.stay.Dates.From.Time(), s.stay.Dates.To.Time())
 	}

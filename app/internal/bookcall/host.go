@@ -62,6 +62,12 @@ func (h *hostCall) open() {
 // readQuestion follows the form, which stays out of sight unless something is missing or refused.
 func (h *hostCall) readQuestion(then func()) {
 	request, whole := h.form.value()
+	if _, begun := h.form.begun(); begun && whole { // there is no call to make
+		h.close()
+		h.s.stay.Arrival, h.s.stay.Dates = request.Arrivals[0], request.Dates
+		h.s.load(h.s.open)
+		return
+	}
 	ui.Load(h.desk.Work(), &h.question, func(ctx context.Context) (phonecall.Question, error) {
 		if !whole {
 			return phonecall.Question{}, nil

@@ -44,7 +44,9 @@ func (s *booking) openRequest() {
 		{Text: "Cancel", Kind: xwidget.Secondary},
 		{Text: "Send request", Kind: xwidget.Primary, Do: func() bool { return f.send(false) }},
 	}
-	if s.isOwnRoom() {
+	if s.hasBegun(s.stay.Dates) {
+		title, verbs[1] = "Book", ui.Verb{Text: bookStay, Kind: xwidget.Primary, Do: f.bookBegun}
+	} else if s.isOwnRoom() {
 		title, verbs[1].Kind = "Book", xwidget.Secondary
 		verbs = append(verbs, ui.Verb{Text: "Book room", Kind: xwidget.Primary, Do: func() bool { return f.send(true) }})
 	}
@@ -122,6 +124,8 @@ func (f *request) showCost() {
 	case err != nil || from.IsZero():
 	case found.Has(fit.Calendar | fit.HomeFull):
 		f.total.Content = "Some of these nights are not available. Select different dates."
+	case f.s.hasBegun(nights):
+		f.total.Content, found = f.s.begunWords(nights), found&^fit.TooSoon
 	default:
 		rent := marketplace.Rent(f.s.d.Week, xwidget.Nights(from, to))
 		f.total.Content = "The total rent is " + rent.String() + " (" + f.s.d.Week.Week() + "). " + f.total.Content
@@ -133,13 +137,43 @@ func (f *request) showCost() {
 	}
 	f.caution.Set(xwidget.BannerWarning, heading, strings.Join(f.ofGuests, " "))
 	f.caution.Hidden = len(f.ofGuests) == 0
+	f.noted.Hidden = f.s.hasBegun(nights)
 	f.sooner.Hidden = !found.Has(fit.TooSoon)
 	f.readNotes()
 	f.refresh()
 }
 
+// bookBegun books a stay that has begun. If the first night no longer has passed, the usual dialog takes over.
+func (f *request) bookBegun() bool {
+	c, ok := f.command()
+	stay, begun := f.begun()
+	switch {
+	case f.sending || !ok:
+		f.refresh()
+	case !begun:
+		f.close()
+		f.s.stay.Arrival, f.s.stay.Dates = c.Arrivals[0], c.Dates
+		f.s.load(f.s.open)
+	default:
+		f.sending = true
+		f.problem.Hide()
+		BookBegun(f.s.desk, stay, slices.Concat(f.ofRoom, f.ofGuests), func(r marketplace.Receipt) {
+			f.close()
+			f.s.finish(r)
+			ui.Finished(f.s.desk)
+		}, func(err error) {
+			f.sending = false
+			f.refused(err)
+		})
+	}
+	return false
+}
+
 // send sends the request, or books the room. The form stays until it is done, and says why it cannot be.
 func (f *request) send(book bool) bool {
+	if _, begun := f.begun(); begun {
+		return f.bookBegun()
+	}
 	if f.sending {
 		return false
 	}

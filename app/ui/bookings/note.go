@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"settle.example/settle/app/internal/bookcall"
 	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -49,7 +50,7 @@ func (s *screen) noteStay() {
 			s.desk.Toast("You have not had a guest through Settle yet. Ask the guest’s recruitment lead to record the stay.", nil)
 			return
 		}
-		s.stayForm(c, today).Show(s.desk)
+		s.showStayForm(c, today, own)
 	})
 }
 
@@ -64,15 +65,16 @@ func (s *screen) ownGuests(ctx context.Context) (guests []xwidget.Option, _ erro
 	return guests, err
 }
 
-func (s *screen) stayForm(c stayChoices, today marketplace.Date) ui.ActForm {
+func (s *screen) showStayForm(c stayChoices, today marketplace.Date, own bool) {
 	who, person := choice("Who stayed?", "Select who stayed", "If you cannot find the person, ask their lead to record the stay.", c.people)
 	where, room := choice("Which room did they stay in?", "Select a room", "", c.rooms)
 	when, nights := ui.NightsField(s.desk, marketplace.Range{From: today - 1, To: today})
 	price, rent := s.pastRent(where.Control.(*xwidget.Select), when.Control.(*xwidget.DateRangeField))
-	return ui.ActForm{
+	var dismiss func()
+	dismiss = ui.ActForm{
 		Title: "Record a past stay", Verb: "Record stay", Toast: "The stay has been recorded and will count towards the " +
 			"total number of nights.", Fields: []*xwidget.Field{who, where, when, price},
-		Body: "Use this for a stay that was agreed by phone or in person. If there is already a booking, correct its dates instead.",
+		Body: "Use this for a stay that began without a booking. If there is already a booking, correct its dates instead.",
 		Command: func() marketplace.Command {
 			slept, ok := nights()
 			week, priced := rent()
@@ -80,9 +82,14 @@ func (s *screen) stayForm(c stayChoices, today marketplace.Date) ui.ActForm {
 			if !ok || !priced || note.Room.IsZero() || note.Arrivals[0].IsZero() {
 				return nil
 			}
+			if slept.To > today && !own { // this form also has the rooms that Find a room leaves out
+				stay := marketplace.BookCurrentStay{Room: note.Room, Arrivals: note.Arrivals, Nights: slept, Week: week}
+				bookcall.BookBegun(s.desk, stay, nil, func(marketplace.Receipt) { dismiss() }, func(err error) { when.SetError(marketplace.Sentence(err)) })
+				return nil
+			}
 			return note
 		},
-	}
+	}.ShowClosable(s.desk)
 }
 
 // pastRent shows the rent that the room had on the first night, until the user enters another. read returns zero for that rent.

@@ -46,7 +46,6 @@ func newFilters(s *screen) *filters {
 	f.arrive, f.leave = xwidget.NewDateField(f.arriveOn), xwidget.NewDateField(f.leaveOn)
 	f.arrive.Now, f.leave.Now = s.desk.Now, s.desk.Now
 	f.arrive.Chars, f.leave.Chars = 0, 0 // as wide as their columns
-	f.arrive.Min = marketplace.DateOf(s.desk.Now()).Time()
 	f.near = xwidget.NewLookup("Hospital, town or postcode", f.suggest, func(o xwidget.Option) {
 		c := s.c
 		c.Near = o.Value
@@ -135,7 +134,7 @@ func (f *filters) inOrder() []fyne.CanvasObject {
 
 // bound keeps the day of leaving after that of arriving, and says how many nights lie between.
 func (f *filters) bound(dates marketplace.Range) {
-	f.leave.Min = f.arrive.Min.AddDate(0, 0, 1)
+	f.leave.Min = (marketplace.DateOf(f.s.desk.Now()) + 1).Time()
 	if !dates.From.IsZero() {
 		f.leave.Min = dates.From.Time().AddDate(0, 0, 1)
 	}

@@ -59,7 +59,7 @@ func ruleFor(command marketplace.Command) rule {
 		if command.Role == marketplace.TeamLead {
 			return func(c *checker, _ []marketplace.Draft) error { return c.handingOver(command) }
 		}
-	case marketplace.BookOwnRoom:
+	case marketplace.BookOwnRoom, marketplace.BookCurrentStay:
 		return (*checker).bookingAtOnce
 	case marketplace.BookByPhone:
 		return func(c *checker, drafts []marketplace.Draft) error { return c.bookingByPhone(command, drafts) }

@@ -39,13 +39,16 @@ func (c *checker) bookingByPhone(call marketplace.BookByPhone, drafts []marketpl
 func (c *checker) bookingAtOnce(drafts []marketplace.Draft) error {
 	request, d := drafted[*marketplace.BookingRequested](drafts)
 	if request == nil {
-		return nil
+		return c.requestTerms(drafts)
 	}
 	r, err := c.Room(d.Subject)
 	if err != nil {
 		return err
 	}
 	b := &marketplace.Booking{ID: unsaved, Facts: request.Facts, Dates: request.Facts.Dates}
+	if note, _ := drafted[*marketplace.StayNoted](drafts); note != nil {
+		b.ArrivedOn = note.Came
+	}
 	names := strings.Split(d.Private.Seal[0].Fields[marketplace.FieldName], "\n")
 	if err := c.sendingGuests(r, b, names, drafts); err != nil {
 		return err
@@ -128,7 +131,9 @@ func (c *checker) otherBookings(b *marketplace.Booking, drafts []marketplace.Dra
 			beds = slices.DeleteFunc(slices.Clone(beds), func(bed marketplace.PlannedBed) bool { return bed.Booking == b.ID })
 			beds = append(beds, marketplace.PlannedBed{Booking: b.ID, State: marketplace.StateConfirmed, Dates: b.Dates})
 		}
-		c.movedLanding(b, a, beds)
+		if b.ArrivedOn.IsZero() {
+			c.movedLanding(b, a, beds)
+		}
 	})
 }
 

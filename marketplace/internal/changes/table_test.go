@@ -287,7 +287,7 @@ var noRow = map[string]string{
 		marketplace.MoveBooking marketplace.UndoArrival marketplace.UndoDeparture marketplace.NoteStay marketplace.ImportStay
 		marketplace.RemoveGuest marketplace.RestoreGuest marketplace.AddGuest marketplace.KeepRoom marketplace.CountAdults
 		marketplace.AcceptExpired marketplace.BookOwnRoom marketplace.CorrectBooking payment.Set safety.RecordChoice
-		movedin.Stayed movedin.Never marketplace.BookByPhone marketplace.MisfileRightToRent`,
+		movedin.Stayed movedin.Never marketplace.BookByPhone marketplace.BookCurrentStay marketplace.MisfileRightToRent`,
 	"it acts on a match itself, which TestBusyWeeks covers": `marketplace.AskVolunteer marketplace.AcceptPairing
 		marketplace.AnswerPairing marketplace.TakeBackPairing marketplace.FinishPairing marketplace.ReopenPairing
 		marketplace.StillGo marketplace.KeepVolunteer marketplace.GivePhone match.AskInTurn match.StopSearch match.Advance waiting.Replace

@@ -1,0 +1,47 @@
+package bookcall
+
+import (
+	"errors"
+
+	"settle.example/settle/app/ui"
+	"settle.example/settle/internal/feature/caution"
+	"settle.example/settle/marketplace"
+)
+
+// bookStay labels the button for a stay that has begun.
+const bookStay = "Book this stay"
+
+// hasBegun reports whether the first night has passed, so that there is nothing to ask the host.
+func (s *booking) hasBegun(nights marketplace.Range) bool {
+	return nights.Valid() && nights.From < s.today() && s.stay.Instead.IsZero()
+}
+
+// begun returns the form's stay, and whether it has begun.
+func (f *stayForm) begun() (marketplace.BookCurrentStay, bool) {
+	c, _ := f.value()
+	stay := marketplace.BookCurrentStay{Room: c.Room, Arrivals: c.Arrivals, Nights: c.Dates}
+	return stay, f.s.hasBegun(c.Dates)
+}
+
+// begunWords says what booking such a stay will do.
+func (s *booking) begunWords(nights marketplace.Range) string {
+	week := s.d.RentOn(nights.From)
+	return "Settle will record that they moved in on " + nights.From.Long() + ". The total rent is " +
+		marketplace.Rent(week, nights.Nights()).String() + " (" + week.Week() + ")."
+}
+
+// BookBegun saves a stay that has begun, and asks if the room could not be booked for a new guest. shown are the
+// cautions that the user has read.
+func BookBegun(desk ui.Desk, c marketplace.BookCurrentStay, shown []string, saved func(marketplace.Receipt), failed func(error)) {
+	desk.Try(caution.Shown(c, shown...), "The stay has been recorded.", saved, func(err error) {
+		failed(err)
+		refusal, ok := errors.AsType[*marketplace.Error](err)
+		if !ok || refusal.Way == nil {
+			return
+		}
+		if answered, asks := refusal.Way.Do.(marketplace.BookCurrentStay); asks {
+			question := ui.Question{Title: "Do they live there now?", Body: refusal.Message, Verb: refusal.Way.Label, Keep: "Go back"}
+			desk.Ask(question, func() { BookBegun(desk, answered, shown, saved, failed) })
+		}
+	})
+}

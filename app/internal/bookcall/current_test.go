@@ -1,0 +1,45 @@
+package bookcall_test
+
+import (
+	"testing"
+
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
+)
+
+// lateOffice is on the 11th day of a stay that has not been booked.
+func lateOffice(t *testing.T) *office {
+	o := newOffice(t)
+	o.Now = o.Now.AddDate(0, 0, 20)
+	o.desk.Time = o.Now
+	return o
+}
+
+func (o *office) bookThisStay() {
+	verbs := o.dialog().Verbs
+	expect.Equal(o.T, verbs[len(verbs)-1].Text, "Book this stay")
+	verbs[len(verbs)-1].Do()
+}
+
+func TestAStayThatHasBegunNeedsNoCall(t *testing.T) {
+	o := lateOffice(t)
+	o.open()
+	o.wants("moved in on 11 March 2027", "£360.00")
+	o.bookThisStay()
+	expect.Equal(t, o.state(o.booking), m.StateArrived)
+	expect.Equal(t, o.callAbout(o.booking) == nil, true)
+	expect.Len(t, o.desk.Asked, 0)
+}
+
+func TestAStayInARoomThatIsNotOfferedIsAskedAbout(t *testing.T) {
+	o := lateOffice(t)
+	o.Do(o.helen, m.MoveRoom{Room: o.room, To: m.RoomPaused})
+	o.open()
+	o.bookThisStay()
+	expect.Contains(t, o.desk.Asked[0].Body, "Ancy Cherian really lives there now")
+	o.hasNoBookings()
+
+	o.desk.SayYes = true
+	o.bookThisStay()
+	expect.Equal(t, o.state(o.booking), m.StateArrived)
+}

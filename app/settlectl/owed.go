@@ -42,7 +42,7 @@ type owedCmd struct {
 	Unpaid      bool             `xor:"action" help:"Undo --paid or --paid-outside for the month."`
 
 	Except []string `xor:"who" sep:"none" placeholder:"HOST" help:"With --paid, leave this host unpaid. Enter a name, payee reference or ID. You can repeat this flag."`
-	Host   *string  `xor:"who" placeholder:"HOST" help:"With --paid or --unpaid, only change this host’s payment. For money to recover, --paid records when it was recovered."`
+	Host   *string  `xor:"who" placeholder:"HOST" help:"With --paid, --paid-outside or --unpaid, only change this host’s payment. For money to recover, --paid records when it was recovered."`
 	Net    bool     `help:"With --paid and --host, record that finance deducted this host’s overpayment from a missed payment. This marks all those months."`
 }
 
@@ -130,7 +130,7 @@ func (c *owedCmd) exportAndPrint(e *env, s *sqlite.Store, me marketplace.Me, m *
 		e.say("To ask each host to check their nights and rent, run this again with --drafts FOLDER instead of --out.")
 	}
 	if c.Out == "" && m.MayBePaidOutside() {
-		e.say("If every host has already been paid for this month, add --paid-outside instead of exporting it.")
+		e.say("If hosts have already been paid for this month, record that before you export it. Add --paid-outside, with --host for one host.")
 	}
 	e.warn(append(m.Warnings(), m.ListNotes()...)...)
 	if len(m.Additions) > 0 && !c.AsPlanned {
@@ -162,8 +162,8 @@ func (c *owedCmd) checkFlags() error {
 		return errors.New("--except needs --paid DATE")
 	case c.Net && (c.Host == nil || c.Paid.IsZero()):
 		return errors.New("--net needs --paid DATE and --host HOST")
-	case c.Host != nil && (c.AndEarlier || !c.Unpaid && c.Paid.IsZero()):
-		return errors.New("--host needs --paid DATE or --unpaid, and only applies to one month")
+	case c.Host != nil && (c.AndEarlier || !c.Unpaid && !c.PaidOutside && c.Paid.IsZero()):
+		return errors.New("--host needs --paid DATE, --paid-outside or --unpaid, and only applies to one month")
 	}
 	return nil
 }

@@ -26,6 +26,9 @@ func (c *owedCmd) mark(e *env, s *sqlite.Store, m *payment.Month) error {
 func (c *owedCmd) payment(m *payment.Month) (marketplace.Command, error) {
 	var earlier rentpaid.Months
 	switch {
+	case c.PaidOutside && c.Host != nil:
+		host, err := m.FindHost(*c.Host)
+		return m.HostPaidOutside(host.Payee), err
 	case c.PaidOutside && c.AndEarlier:
 		return m.PaidOutside(marketplace.MinDate, m.Days.From), nil
 	case c.PaidOutside:

@@ -186,7 +186,8 @@ const everyMonth marketplace.Date = -1
 func (b *Books) unexported(lists []*exported, exporting marketplace.Date, index bookingIndex) (rows []marketplace.RentRow, noPayer map[account]bool) {
 	through, told := map[trustMonth]marketplace.Date{}, map[account][]marketplace.RentRow{}
 	for _, list := range lists {
-		if !list.counts {
+		waitsForOwnList := list.isPartial() && exporting != everyMonth && exporting != list.Month
+		if !list.counts || waitsForOwnList {
 			continue
 		}
 		for _, org := range list.Covers {
@@ -226,7 +227,7 @@ func (b *Books) owed(index bookingIndex, wanted func(trustMonth) bool) (all map[
 	all, noPayer = map[account][]marketplace.RentRow{}, map[account]bool{}
 	for _, s := range b.Stays {
 		row := index.byID[s.Booking]
-		if row == nil || row.State == marketplace.StateAccepted || s.Paid.Nights() <= 0 {
+		if row == nil || isOnlyHeld(&row.BookingRow) || s.Paid.Nights() <= 0 {
 			continue
 		}
 		stay := newStay(b.Facts, row, index.bookingsOf)

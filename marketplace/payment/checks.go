@@ -22,7 +22,6 @@ type audit struct {
 	formerHosts        map[marketplace.ID][]Host // by booking: those for whom some of its rent was exported
 	selfArranged       map[marketplace.ID]bool   // by booking
 	elsewhere          map[marketplace.ID][]marketplace.Range
-	importedOn         map[marketplace.ID]marketplace.Date
 	paidOnOtherList    map[marketplace.ID]marketplace.Pence
 	paidOutside        []*exported
 	recorded           rentpaid.Balances // of the list that finance has
@@ -57,26 +56,7 @@ func (m *Month) readAudit(v marketplace.View) (err error) {
 		a.selfArranged[id] = !who.host.key.ID.IsZero() && arrangedBy(sys, who.host.key.ID, who.booking, m.books.Facts.Entries)
 	}
 	a.paidOutside = m.books.paidOutside()
-	return m.readImports(v)
-}
-
-// readImports finds the bookings that came from a list. Settle cannot know what was paid for them before that.
-func (m *Month) readImports(v marketplace.View) error {
-	source, ok := marketplace.ViewAs[marketplace.StatementView](v)
-	if !ok {
-		return nil
-	}
-	imports, err := source.Statements(marketplace.ListImported{}.Kind())
-	m.audit.importedOn = map[marketplace.ID]marketplace.Date{}
-	for _, s := range imports {
-		entries := uint64(s.Fact.(*marketplace.ListImported).Entries)
-		for id, who := range m.names {
-			if b := who.booking; b != nil && b.Began.Device == s.Ref.Device && b.Began.Seq < s.Ref.Seq && s.Ref.Seq <= b.Began.Seq+entries {
-				m.audit.importedOn[id] = s.Clock.Instant().Date()
-			}
-		}
-	}
-	return err
+	return nil
 }
 
 func authorOf(sys *marketplace.System, ref marketplace.Ref) marketplace.ID {
@@ -174,20 +154,21 @@ func (m *Month) Checks() (all []rentpaid.Check) {
 	return all
 }
 
-// MayBePaidOutside reports whether a month that was never sent has nights from before their stay was imported.
+// MayBePaidOutside reports whether a month that was never sent has unpaid nights from before their stay was entered.
 func (m *Month) MayBePaidOutside() bool {
-	return m.Progress().NeverSent() && slices.ContainsFunc(m.List.Rows, m.beforeImport)
+	return m.Progress().NeverSent() && slices.ContainsFunc(m.List.history(), m.enteredLate)
 }
 
-func (m *Month) beforeImport(r marketplace.RentRow) bool {
-	return r.Nights > 0 && r.From < m.audit.importedOn[r.Booking]
+// enteredLate reports whether a row is unpaid, and has nights from before Settle had its stay. Settle cannot know what was paid then.
+func (m *Month) enteredLate(r sentRow) bool {
+	return r.Nights > 0 && r.paid == nil && r.From < m.names[r.Booking].enteredOn()
 }
 
 // missedPaymentOutside reports whether a row's month was paid outside Settle while its stay was not on the list.
 func (m *Month) missedPaymentOutside(r marketplace.RentRow) bool {
 	sameStay := func(listed marketplace.RentRow) bool { return listed.Booking == r.Booking }
 	return r.Nights > 0 && slices.ContainsFunc(m.audit.paidOutside, func(list *exported) bool {
-		return list.Month == monthOf(r.From).From && !slices.ContainsFunc(list.Rows, sameStay)
+		return list.Month == monthOf(r.From).From && !list.isPartial() && !slices.ContainsFunc(list.Rows, sameStay)
 	})
 }
 
@@ -215,9 +196,9 @@ func (m *Month) checksOf(r sentRow) (all []rentpaid.Check) {
 		add("Same nights in 2 stays", host.Name+"’s guest ("+booking+") is recorded in 2 stays for the same nights. "+
 			"The guest’s lead needs to check the dates.")
 	}
-	if imported := m.audit.importedOn[r.Booking]; m.beforeImport(r.RentRow) && r.paid == nil {
-		add("May already be paid", host.Name+" may already have been paid for nights before "+imported.Long()+", when "+booking+
-			" was imported. Check your earlier records.")
+	if m.enteredLate(r) {
+		add("May already be paid", host.Name+" may already have been paid for nights before "+m.names[r.Booking].enteredOn().Long()+
+			", when "+booking+" was entered. Check your earlier records.")
 	}
 	if m.missedPaymentOutside(r.RentRow) && r.paid == nil {
 		add("May already be paid", host.Name+" may already have been paid for "+r.From.Time().Format("January 2006")+

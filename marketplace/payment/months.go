@@ -67,7 +67,7 @@ func (b *Books) monthsOf(lists []*exported, unexported []marketplace.RentRow, no
 		m.NotSent += r.Owed
 		m.Due = m.Due || m.Ended && !r.Adjusts
 		m.State = rentpaid.NotSent
-		if sent[m.First] != nil {
+		if slices.ContainsFunc(sent[m.First], func(list *exported) bool { return !list.isPartial() }) {
 			m.State = rentpaid.Changed
 		}
 	}

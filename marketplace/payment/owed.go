@@ -90,6 +90,20 @@ type names struct {
 	switched    switchedNights
 }
 
+// enteredOn returns the first night that Settle knew of the stay, even if it has been reinstated since. It may be zero.
+func (n names) enteredOn() marketplace.Date {
+	first := n.booking
+	if first == nil || len(first.Trail) == 0 {
+		return 0
+	}
+	for _, b := range slices.Backward(n.listing.Bookings) {
+		if b.Corrected.ReinstatedAs == first.ID {
+			first = b
+		}
+	}
+	return marketplace.NightOf(first.Trail[0].At)
+}
+
 func namesOf(stay Stay, b *marketplace.BookingDetail, room *marketplace.RoomDetail) names {
 	name := cmp.Or(room.Title, b.RoomTitle)
 	if !room.RefIsTitle {
@@ -256,8 +270,8 @@ func (m *Month) readBookings(
 }
 
 func (m *Month) add(stay Stay, b *marketplace.BookingDetail, room *marketplace.RoomDetail, slept []marketplace.Stay, today marketplace.Date) {
-	if b.State == marketplace.StateAccepted {
-		return // not booked until it is confirmed
+	if isOnlyHeld(&b.BookingRow) {
+		return
 	}
 	who := namesOf(stay, b, room)
 	m.names[b.Booking] = who

@@ -195,43 +195,6 @@ func (l *exported) asksAgain() bool {
 	return slices.ContainsFunc(l.exceptions, func(x exception) bool { return x.Again })
 }
 
-type paidOutside struct {
-	books  *Books
-	months rentpaid.Months
-}
-
-// PaidOutside returns the command that records the months from first to last as paid, without a file. It only covers
-// months that have ended and were never sent.
-func (m *Month) PaidOutside(first, last marketplace.Date) marketplace.Command {
-	return paidOutside{m.books, m.Months.NeverSent().Where(func(each rentpaid.Month) bool {
-		return each.First >= first && each.First <= last
-	})}
-}
-
-// Decide implements [marketplace.Command].
-func (c paidOutside) Decide(v marketplace.View) (drafts []marketplace.Draft, _ error) {
-	if len(c.months) == 0 {
-		advice := ""
-		if len(c.books.overdue) > 0 {
-			advice = " No rent is owed for guests who are not recorded as arriving. Record those arrivals first."
-		}
-		return nil, marketplace.Errorf(marketplace.Refused, "Choose a month that has ended, has rent owed and has not been exported. "+
-			"If it has been exported, mark it as paid instead.%s", advice)
-	}
-	for _, month := range c.months {
-		list := c.books.List(month.First)
-		// Nobody has paid the adjustments to earlier lists, so they wait for a real export.
-		list.Rows = slices.DeleteFunc(list.Rows, func(r marketplace.RentRow) bool { return r.From < month.First })
-		parts, err := list.Decide(v)
-		if err != nil {
-			return nil, err
-		}
-		paid := &marketplace.RentPaid{Org: list.record.Org, List: v.Next(len(drafts)), Outside: true}
-		drafts = append(append(drafts, parts...), marketplace.Draft{Fact: paid})
-	}
-	return drafts, nil
-}
-
 // Copy returns the month with only the rows that were exported. Its files say that they are copies, and its List records nothing.
 func (m *Month) Copy() (*Month, error) {
 	if err := m.List.Refusal(); err != nil {

@@ -28,6 +28,8 @@ func exportFebruary(x *trust) { x.lead.Do(x.month(february).List) }
 func pay(x *trust)            { x.lead.Do(x.month(january).MarkPaid(x.Today())) }
 func undo(x *trust)           { x.lead.Do(x.month(january).MarkPaid(0)) }
 func payOutside(x *trust)     { x.lead.Do(x.month(january).PaidOutside(january, january)) }
+func paySamOutside(x *trust)  { x.lead.Do(x.month(january).HostPaidOutside(x.payee("Sam"))) }
+func payUmaOutside(x *trust)  { x.lead.Do(x.month(january).HostPaidOutside(x.payee("Uma"))) }
 func payAllButSam(x *trust) {
 	x.lead.Do(x.month(january).MarkPaidExcept(x.Today(), nil, x.payee("Sam")))
 }
@@ -73,6 +75,13 @@ func TestWhatIsLeftToPayAHost(t *testing.T) {
 		"payment undone":                 {steps{export, pay, undo}, sent, pounds{toPay: 100}, 200},
 		"paid outside Settle":            {steps{payOutside}, paid, pounds{paid: 100}, 0},
 		"that undone":                    {steps{payOutside, undo}, rentpaid.NotSent, pounds{toPay: 100}, 200},
+		"only Sam was paid outside":      {steps{paySamOutside}, rentpaid.NotSent, pounds{paid: 100}, 200},
+		"and the rest is exported":       {steps{paySamOutside, export}, sent, pounds{paid: 100}, 200},
+		"and then paid":                  {steps{paySamOutside, export, pay}, paid, pounds{paid: 100}, 0},
+		"but February is exported first": {steps{paySamOutside, exportFebruary}, rentpaid.NotSent, pounds{paid: 100}, 200},
+		"each was paid outside":          {steps{paySamOutside, payUmaOutside}, paid, pounds{paid: 100}, 0},
+		"one, then everyone":             {steps{payUmaOutside, payOutside}, paid, pounds{paid: 100}, 0},
+		"the wrong one was chosen":       {steps{paySamOutside, undo, payUmaOutside}, rentpaid.NotSent, pounds{toPay: 100}, 0},
 		"paid before the others":         {steps{export, settleSam}, sent, pounds{paid: 100}, 200},
 		"left out":                       {steps{export, payAllButSam}, sent, pounds{toPay: 100, missed: 100}, 0},
 		"left out, then paid":            {steps{export, payAllButSam, settleSam}, paid, pounds{paid: 100}, 0},

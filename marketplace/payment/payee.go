@@ -96,13 +96,18 @@ func (m *Month) FindPayee(typed string) (none rentpaid.Balance, _ error) {
 	if err != nil {
 		return none, cmp.Or(m.List.Refusal(), m.notExported())
 	}
+	return recorded.FindHost(typed)
+}
+
+// FindHost is like [Month.FindPayee], for a list that need not have been exported.
+func (m *Month) FindHost(typed string) (none rentpaid.Balance, _ error) {
 	const fewestDigits = 6
 	typed = strings.TrimSpace(typed)
 	digits := strings.TrimPrefix(strings.ToLower(typed), "h-")
 	isTyped := func(id marketplace.ID) bool {
 		return len(digits) >= fewestDigits && strings.HasPrefix(id.String(), digits)
 	}
-	found := recorded.Balances().Where(func(b rentpaid.Balance) bool {
+	found := m.Balances().Where(func(b rentpaid.Balance) bool {
 		return strings.EqualFold(b.Name, typed) || strings.EqualFold(b.Reference(), typed) ||
 			slices.ContainsFunc(m.audit.merges.Records(b.ID), isTyped)
 	})

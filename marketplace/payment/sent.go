@@ -18,6 +18,10 @@ func (l *exported) mark(f *marketplace.RentPaid, step rentpaid.Step) {
 // withdrawn reports whether "paid outside Settle" has been undone. The rows still count, but finance has never had them.
 func (l *exported) withdrawn() bool { return l.outside && !l.paid }
 
+// isPartial reports whether the list only records that some of the month's hosts were paid outside Settle. It covers no
+// nights, so the other hosts' rent is still due.
+func (l *exported) isPartial() bool { return l.outside && l.Through == l.Month }
+
 // twins returns the lists with the same total that were made on other computers, unaware of this one. Marking the month as
 // paid marks them all, which shows that somebody has seen them together.
 func (l *exported) twins(unreplaced []*exported) (all []*exported) {

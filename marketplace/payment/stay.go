@@ -124,6 +124,11 @@ func nightsOf(b *marketplace.BookingRow) marketplace.Range {
 	return marketplace.Range{From: cmp.Or(b.ArrivedOn, b.Dates.From), To: cmp.Or(b.LeftOn, b.Dates.To)}
 }
 
+// isOnlyHeld reports whether a booking has no rent until it is confirmed. One that was entered late has its past nights.
+func isOnlyHeld(b *marketplace.BookingRow) bool {
+	return b.State == marketplace.StateAccepted && b.WholeStay() == b.Dates
+}
+
 func goesAhead(state marketplace.BookingState) bool {
 	return state.In(marketplace.StateConfirmed, marketplace.StateArrived, marketplace.StateCompleted, marketplace.StateEndedEarly, marketplace.StateMoved)
 }

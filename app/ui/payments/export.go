@@ -86,6 +86,9 @@ func (s *screen) exportWarnings(m *payment.Month, isCopy bool, undecided string)
 		return banners
 	}
 	warn(undecided)
+	if m.MayBePaidOutside() {
+		warn("Some of these nights are from before their stay was entered. " + paidOutsideAdvice)
+	}
 	if m.Progress().Waiting() > 0 {
 		warn("If your finance team has paid the list from " + m.List.Before.Long() +
 			", mark it as paid first. Otherwise this list will ask for that rent again.")

@@ -165,6 +165,8 @@ func (s *screen) askPaid(hosts rentpaid.Balances) {
 	}, earlier)
 }
 
+const paidOutsideAdvice = "If a host has already been paid for this month, select “Paid outside Settle” before you export."
+
 func (s *screen) askPaidOutside() {
 	m := s.got.month
 	var which answers
@@ -180,8 +182,15 @@ func (s *screen) askPaidOutside() {
 		}
 		offer(month.Name()+" only", months[i:i+1])
 	}
+	hosts := m.Balances().Where(func(b rentpaid.Balance) bool { return b.ToPay > 0 })
+	for _, host := range hosts {
+		if len(hosts) > 1 {
+			label := "Only " + nameOf(host, hosts) + ", for " + m.Name() + " (" + host.ToPay.String() + ")"
+			which.add(label, func(marketplace.Date) marketplace.Command { return m.HostPaidOutside(host.Payee) })
+		}
+	}
 	s.askToMark(marking{
-		title: "Paid outside Settle", as: "paid", question: "Which months have been paid?", answers: which,
+		title: "Paid outside Settle", as: "paid", question: "What has been paid?", answers: which,
 		about: "Use this if hosts have already been paid without a list from Settle. Hosts will see this rent as paid. " +
 			"It does not affect months that you have exported.",
 	})

@@ -165,7 +165,7 @@ func notices(m *payment.Month, unbooked string) []fyne.CanvasObject {
 		all = append(all, "Other stays to check are marked below, and explained in the exported list.")
 	}
 	if m.MayBePaidOutside() {
-		all = append(all, "If every host has already been paid for this month, select “Paid outside Settle” instead of exporting it.")
+		all = append(all, paidOutsideAdvice)
 	}
 	if others := m.OtherMonths(); others != "" {
 		all = append(all, others)

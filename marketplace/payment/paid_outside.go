@@ -1,0 +1,74 @@
+package payment
+
+import (
+	"slices"
+
+	"settle.example/settle/internal/feature/rentpaid"
+	"settle.example/settle/marketplace"
+)
+
+type paidOutside struct {
+	books  *Books
+	months rentpaid.Months
+	only   []marketplace.ID // bookings; nil for all
+}
+
+// PaidOutside returns the command that records the months from first to last as paid, without a file. It only covers
+// months that have ended and were never sent.
+func (m *Month) PaidOutside(first, last marketplace.Date) marketplace.Command {
+	return paidOutside{books: m.books, months: m.neverSent(first, last)}
+}
+
+// HostPaidOutside records that one host has been paid for the month. The others stay on its list.
+func (m *Month) HostPaidOutside(host rentpaid.Payee) marketplace.Command {
+	c := paidOutside{books: m.books, months: m.neverSent(m.Days.From, m.Days.From), only: []marketplace.ID{}}
+	for _, stay := range m.Stays() {
+		if stay.Payee == host {
+			c.only = append(c.only, stay.Booking)
+		}
+	}
+	return c
+}
+
+func (m *Month) neverSent(first, last marketplace.Date) rentpaid.Months {
+	return m.Months.NeverSent().Where(func(each rentpaid.Month) bool { return each.First >= first && each.First <= last })
+}
+
+// Decide implements [marketplace.Command].
+func (c paidOutside) Decide(v marketplace.View) (drafts []marketplace.Draft, _ error) {
+	if len(c.months) == 0 {
+		advice := ""
+		if len(c.books.overdue) > 0 {
+			advice = " No rent is owed for guests who are not recorded as arriving. Record those arrivals first."
+		}
+		return nil, marketplace.Errorf(marketplace.Refused, "Choose a month that has ended, has rent owed and has not been exported. "+
+			"If it has been exported, mark it as paid instead.%s", advice)
+	}
+	for _, month := range c.months {
+		list := c.list(month.First)
+		parts, err := list.Decide(v)
+		if err != nil {
+			return nil, err
+		}
+		paid := &marketplace.RentPaid{Org: list.record.Org, List: v.Next(len(drafts)), Outside: true}
+		drafts = append(append(drafts, parts...), marketplace.Draft{Fact: paid})
+	}
+	return drafts, nil
+}
+
+// list returns the rows of a month that have been paid.
+func (c paidOutside) list(month marketplace.Date) List {
+	list := c.books.List(month)
+	rows := list.history()
+	list.Rows = nil
+	for _, r := range rows {
+		switch {
+		case r.From < month: // nobody has paid the adjustments to earlier lists, so they wait for a real export
+		case c.only == nil || r.paid != nil || slices.Contains(c.only, r.Booking):
+			list.Rows = append(list.Rows, r.RentRow)
+		default:
+			list.record.Through = month // see [exported.isPartial]
+		}
+	}
+	return list
+}

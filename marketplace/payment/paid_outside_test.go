@@ -1,0 +1,34 @@
+package payment_test
+
+import (
+	"testing"
+
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
+)
+
+func TestOnlyTheHostWhoWasPaidOutsideIsLeftOut(t *testing.T) {
+	x := newTrust(t).owingForJanuary().after(paySamOutside)
+	month := x.month(january)
+	expect.Equal(t, month.Progress().Due, true)
+	expect.Equal(t, month.Progress().NotSent, 200_00)
+	expect.Len(t, labels(month), 0)
+	expect.Len(t, x.books().Changes(), 0)
+	expect.Len(t, x.month(february).List.Rows, 0)
+}
+
+func TestAStayThatWasEnteredLateMayAlreadyBePaid(t *testing.T) {
+	for name, dates := range map[string]m.Range{"ended": nights(january+4, 10), "current": nights(january+4, 40)} {
+		t.Run(name, func(t *testing.T) {
+			x := newTrust(t)
+			x.AdvanceTo(february + 2)
+			x.hosts["Sam"] = x.Join("Sam", "RA2", m.RoleHost)
+			x.lead.Do(m.BookCurrentStay{Room: x.hosts["Sam"].Room(), Arrivals: []m.ID{x.lead.Arrival()}, Nights: dates})
+			expect.Equal(t, labels(x.month(january)), []string{"May already be paid"})
+			expect.Equal(t, x.month(january).MayBePaidOutside(), true)
+			x.after(paySamOutside)
+			expect.Len(t, labels(x.month(january)), 0)
+			expect.Equal(t, x.month(january).Balances().Total().ToPay, 0)
+		})
+	}
+}

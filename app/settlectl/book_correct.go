@@ -132,7 +132,9 @@ func correctionLine(c marketplace.CorrectBooking) string {
 // sayPastRent says which rent a request used for nights that have passed.
 func (e *env) sayPastRent(s *sqlite.Store, request marketplace.RequestBooking) error {
 	rows, err := s.Bookings(e.ctx, marketplace.BookingFilter{Room: request.Room, Arrival: request.Arrivals[0]})
-	i := slices.IndexFunc(rows, func(b marketplace.BookingRow) bool { return b.ArrivedOn == request.Dates.From && b.LeftOn != b.ArrivedOn })
+	i := slices.IndexFunc(rows, func(b marketplace.BookingRow) bool {
+		return b.ArrivedOn == request.Dates.From && b.LeftOn != b.ArrivedOn
+	})
 	if err != nil || i < 0 {
 		return err
 	}

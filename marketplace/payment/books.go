@@ -159,7 +159,7 @@ func (b *Books) unreplaced() (all []*exported) {
 			list.exceptions = append(list.exceptions, exception{f, list, order, rentpaid.Step{Ref: e.Ref, Clock: e.Clock}})
 		}
 	}
-	return all
+	return beforeUndoing(all)
 }
 
 // account is what one booking owes for one month, from the trust's money or the guest's.

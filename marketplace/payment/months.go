@@ -59,6 +59,7 @@ func (b *Books) monthsOf(lists []*exported, unexported []marketplace.RentRow, no
 	for first, own := range sent {
 		if rows := sentRows(own); len(rows) > 0 {
 			setProgress(monthFor(first), rows)
+			monthFor(first).Outside = !slices.ContainsFunc(rows, func(r sentRow) bool { return !r.sent.outside })
 			addOpenRows(monthFor(first).Balances, own)
 		}
 	}

@@ -56,6 +56,23 @@ func (c paidOutside) Decide(v marketplace.View) (drafts []marketplace.Draft, _ e
 	return drafts, nil
 }
 
+// beforeUndoing brings back what had been paid outside Settle before a later such payment was recorded and undone.
+func beforeUndoing(lists []*exported) (kept []*exported) {
+	for _, list := range lists {
+		earlier := list
+		for _, version := range list.versions[:list.number] {
+			if list.withdrawn() && version.outside && version.paid && version.Org == list.Org {
+				earlier = version
+			}
+		}
+		if earlier == list || list.counts { // otherwise a newer list has replaced the one that came back
+			earlier.counts = list.counts
+			kept = append(kept, earlier)
+		}
+	}
+	return kept
+}
+
 // list returns the rows of a month that have been paid.
 func (c paidOutside) list(month marketplace.Date) List {
 	list := c.books.List(month)

@@ -3,6 +3,7 @@ package payment_test
 import (
 	"testing"
 
+	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 )
@@ -31,4 +32,13 @@ func TestAStayThatWasEnteredLateMayAlreadyBePaid(t *testing.T) {
 			expect.Equal(t, x.month(january).Balances().Total().ToPay, 0)
 		})
 	}
+}
+
+func TestAStayThatIsEnteredAfterItsMonthWasPaidOutsideCanBeMarkedToo(t *testing.T) {
+	x := newTrust(t).owingForJanuary().after(payOutside)
+	x.hosts["Vic"] = x.Join("Vic", "RA2", m.RoleHost)
+	x.lead.Do(m.BookCurrentStay{Room: x.hosts["Vic"].Room(), Arrivals: []m.ID{x.lead.Arrival()}, Nights: nights(january+4, 10)})
+	expect.Equal(t, x.month(january).MayBePaidOutside(), true)
+	x.lead.Do(x.month(january).HostPaidOutside(x.payee("Vic")))
+	expect.Equal(t, x.month(january).Progress().State, rentpaid.Paid)
 }

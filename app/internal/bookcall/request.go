@@ -74,7 +74,8 @@ func newRequest(s *booking) *request {
 		f.ofRoom = append(f.ofRoom, s.d.Facts.Lacks().Warning())
 	}
 	for _, warning := range f.ofRoom {
-		if warning != "" {
+		isAskedLater := s.hasBegun(s.stay.Dates) && s.d.Clearance.Barred() && warning == s.d.Clearance.Warning()
+		if warning != "" && !isAskedLater {
 			f.content.Add(xwidget.NewBanner(xwidget.BannerWarning, "", warning))
 		}
 	}

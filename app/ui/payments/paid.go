@@ -165,37 +165,6 @@ func (s *screen) askPaid(hosts rentpaid.Balances) {
 	}, earlier)
 }
 
-const paidOutsideAdvice = "If a host has already been paid for this month, select “Paid outside Settle” before you export."
-
-func (s *screen) askPaidOutside() {
-	m := s.got.month
-	var which answers
-	offer := func(label string, months rentpaid.Months) {
-		which.add(label+" ("+months.NotSent().String()+")", func(marketplace.Date) marketplace.Command {
-			return m.PaidOutside(months[0].First, months[len(months)-1].First)
-		})
-	}
-	months := m.Months.NeverSent()
-	for i, month := range slices.Backward(months) {
-		if i > 0 {
-			offer(month.Name()+" and all earlier months", months[:i+1])
-		}
-		offer(month.Name()+" only", months[i:i+1])
-	}
-	hosts := m.Balances().Where(func(b rentpaid.Balance) bool { return b.ToPay > 0 })
-	for _, host := range hosts {
-		if len(hosts) > 1 {
-			label := "Only " + nameOf(host, hosts) + ", for " + m.Name() + " (" + host.ToPay.String() + ")"
-			which.add(label, func(marketplace.Date) marketplace.Command { return m.HostPaidOutside(host.Payee) })
-		}
-	}
-	s.askToMark(marking{
-		title: "Paid outside Settle", as: "paid", question: "What has been paid?", answers: which,
-		about: "Use this if hosts have already been paid without a list from Settle. Hosts will see this rent as paid. " +
-			"It does not affect months that you have exported.",
-	})
-}
-
 // marking is a form that records or undoes a payment.
 type marking struct {
 	answers

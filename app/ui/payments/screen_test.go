@@ -52,7 +52,7 @@ func TestALeadSetsTheDefault(t *testing.T) {
 	uitest.Wants(t, d.Page(), "1 stay is not included", "Anju Kurian")
 	uitest.Press(t, d, "Set who usually pays")
 	d.Dialogs[0].Verbs[1].Do()
-	want := payment.SetDefault{Org: "RA2", From: m.DateOf(d.Time), Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 28}}
+	want := payment.SetDefault{Org: "RA2", Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 28}}
 	expect.Equal(t, d.Done, []m.Command{want})
 }
 

@@ -38,7 +38,12 @@ func (c *checker) gaps(a *marketplace.Arrival, beds []marketplace.PlannedBed) []
 // movedLanding warns of a booking that no longer matches the flight.
 func (c *checker) movedLanding(b *marketplace.Booking, a *marketplace.Arrival, beds []marketplace.PlannedBed) {
 	for _, g := range c.gaps(a, beds) {
-		if g.About == b.ID && g.Cause == marketplace.CauseMoved {
+		switch lands := a.Facts.At.Date(); {
+		case g.About != b.ID || g.Cause != marketplace.CauseMoved:
+		case b.ID == unsaved && lands < c.today() && lands < b.Dates.From:
+			c.add(Acknowledge, "The guest was due to arrive on "+lands.Long()+". If they already live in this room, "+
+				"change the first night to the day that they moved in.")
+		default:
 			c.add(Acknowledge, "The guest arrives on "+a.Facts.At.Date().Long()+", and this booking does not match the nights that they need. "+
 				"Change its dates, or arrange any other nights separately.")
 		}

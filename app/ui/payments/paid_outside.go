@@ -1,0 +1,52 @@
+package payments
+
+import (
+	"context"
+	"slices"
+
+	"settle.example/settle/app/internal/deskwork"
+	"settle.example/settle/internal/feature/rentpaid"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
+)
+
+const paidOutsideAdvice = "If a host has already been paid for this month, select “Paid outside Settle” before you export."
+
+// askPaidOutside offers the hosts of the month on show or, in the list of months, of the latest that was never sent.
+func (s *screen) askPaidOutside() {
+	m, today := s.got.month, marketplace.DateOf(s.desk.Now())
+	if m.Progress().NeverSent() {
+		s.askWhatWasPaid(m)
+		return
+	}
+	months := m.Months.NeverSent()
+	deskwork.Load(s.desk, &s.checking, func(ctx context.Context) (*payment.Month, error) {
+		return payment.ReadMonth(ctx, s.data, m.Org, months[len(months)-1].First, today)
+	}, s.askWhatWasPaid)
+}
+
+func (s *screen) askWhatWasPaid(m *payment.Month) {
+	var which answers
+	offer := func(label string, months rentpaid.Months) {
+		which.add("Every host, for "+label+" ("+months.NotSent().String()+")", func(marketplace.Date) marketplace.Command {
+			return m.PaidOutside(months[0].First, months[len(months)-1].First)
+		})
+	}
+	months := m.Months.NeverSent()
+	for i, month := range slices.Backward(months) {
+		if i > 0 {
+			offer(month.Name()+" and all earlier months", months[:i+1])
+		}
+		offer(month.Name()+" only", months[i:i+1])
+	}
+	hosts := m.Balances().Where(func(b rentpaid.Balance) bool { return b.ToPay > 0 })
+	for _, host := range hosts {
+		label := "Only " + nameOf(host, hosts) + ", for " + m.Name() + " (" + host.ToPay.String() + ")"
+		which.add(label, func(marketplace.Date) marketplace.Command { return m.HostPaidOutside(host.Payee) })
+	}
+	s.askToMark(marking{
+		title: "Paid outside Settle", as: "paid", question: "What has been paid?", answers: which,
+		about: "Use this if hosts have already been paid without a list from Settle. Hosts will see this rent as paid. " +
+			"It does not affect months that you have exported.",
+	})
+}

@@ -156,7 +156,7 @@ func (m *Month) Checks() (all []rentpaid.Check) {
 
 // MayBePaidOutside reports whether a month that was never sent has unpaid nights from before their stay was entered.
 func (m *Month) MayBePaidOutside() bool {
-	return m.Progress().NeverSent() && slices.ContainsFunc(m.List.history(), m.enteredLate)
+	return m.Progress().NewToFinance() && slices.ContainsFunc(m.List.history(), m.enteredLate)
 }
 
 // enteredLate reports whether a row is unpaid, and has nights from before Settle had its stay. Settle cannot know what was paid then.

@@ -16,22 +16,20 @@ type paidOutside struct {
 // PaidOutside returns the command that records the months from first to last as paid, without a file. It only covers
 // months that have ended and were never sent.
 func (m *Month) PaidOutside(first, last marketplace.Date) marketplace.Command {
-	return paidOutside{books: m.books, months: m.neverSent(first, last)}
+	return paidOutside{books: m.books, months: m.Months.NeverSent().Where(func(each rentpaid.Month) bool {
+		return each.First >= first && each.First <= last
+	})}
 }
 
 // HostPaidOutside records that one host has been paid for the month. The others stay on its list.
 func (m *Month) HostPaidOutside(host rentpaid.Payee) marketplace.Command {
-	c := paidOutside{books: m.books, months: m.neverSent(m.Days.From, m.Days.From), only: []marketplace.ID{}}
+	c := paidOutside{books: m.books, months: rentpaid.Months{m.Progress()}.Where(rentpaid.Month.NewToFinance), only: []marketplace.ID{}}
 	for _, stay := range m.Stays() {
 		if stay.Payee == host {
 			c.only = append(c.only, stay.Booking)
 		}
 	}
 	return c
-}
-
-func (m *Month) neverSent(first, last marketplace.Date) rentpaid.Months {
-	return m.Months.NeverSent().Where(func(each rentpaid.Month) bool { return each.First >= first && each.First <= last })
 }
 
 // Decide implements [marketplace.Command].

@@ -15,7 +15,7 @@ const paidOutsideAdvice = "If a host has already been paid for this month, selec
 // askPaidOutside offers the hosts of the month on show or, in the list of months, of the latest that was never sent.
 func (s *screen) askPaidOutside() {
 	m, today := s.got.month, marketplace.DateOf(s.desk.Now())
-	if m.Progress().NeverSent() {
+	if m.Progress().NewToFinance() {
 		s.askWhatWasPaid(m)
 		return
 	}

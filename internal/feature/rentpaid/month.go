@@ -40,8 +40,11 @@ func (s State) Label() string {
 // Name returns the month as "January 2027".
 func (m Month) Name() string { return m.First.Time().Format("January 2006") }
 
-// NeverSent reports whether the month has ended with rent that is not on a list, and finance has never had one.
-func (m Month) NeverSent() bool { return m.Ended && (m.State == NotSent || m.Outside && m.NotSent > 0) }
+// NeverSent reports whether the month has ended, and has no list.
+func (m Month) NeverSent() bool { return m.Ended && m.State == NotSent }
+
+// NewToFinance also includes a month that has more rent since it was marked as paid outside Settle.
+func (m Month) NewToFinance() bool { return m.NeverSent() || m.Outside && m.NotSent > 0 }
 
 // OnlyToRecover reports whether the list has been paid, and all that is left is money to recover.
 func (m Month) OnlyToRecover() bool {
@@ -114,7 +117,7 @@ func (all Months) Where(wanted func(Month) bool) Months {
 // Due returns the months that finance is waiting for.
 func (all Months) Due() Months { return all.Where(func(m Month) bool { return m.Due }) }
 
-// NeverSent returns the months that can be marked as paid outside Settle.
+// NeverSent returns the months that have ended, and have no list.
 func (all Months) NeverSent() Months { return all.Where(Month.NeverSent) }
 
 // NotSent adds up what finance has not been sent.

@@ -370,8 +370,8 @@ func (r *arrivalReader) stay(at marketplace.Instant) int {
 		}
 		r.keep("nights_wanted", strings.TrimSpace(s+" "+r.text("nights_wanted:unit")))
 	}
-	const key = "nights_wanted:last"
-	if r.text(key) == "" || !at.Valid() {
+	const key = LeavingDate
+	if r.answer(key) == "" || !at.Valid() {
 		return 0
 	}
 	trial := r.reader // its failure must not refuse the row

@@ -173,7 +173,9 @@ var (
 		"check in date,checkin,moving in,from,when,check in time,pick up time,flight time,rate,cost,fee,charge,rental income,monthly income", ",")
 	// asOnDocument matches words that only say how to spell a name.
 	asOnDocument = regexp.MustCompile(` (exactly )?(as |on |in |per )+(it appears |shown |written |printed )?(on |in )?(your |their |the )?(passport|ticket|visa)$`)
-	camelCase    = regexp.MustCompile(`([a-z])([A-Z])`)
+	// housedUntil matches the many ways to ask when someone's room ends: "Accom needed until", "Housing end date".
+	housedUntil = regexp.MustCompile(`^(needs? (a )?)?(temp\w* )?(acc|accom\w*|room|bed|housing|stay) ((is )?(needed|required|reqd?|wanted|booked) )?(until|till|to|up to|ends?)( date| on)?$`)
+	camelCase   = regexp.MustCompile(`([a-z])([A-Z])`)
 	// copyNumber matches what a form adds to a heading that it has twice: "Name2".
 	copyNumber = regexp.MustCompile(`^(name|email) ?\d$`)
 )
@@ -206,6 +208,9 @@ func (v *vocabulary) meanings(heading string) map[string]meaning {
 		return map[string]meaning{"rent_total": {sure: 0.95, whole: true}}
 	}
 	bare, _ := cutZone(written.Fold(unbracketed(heading)))
+	if v.list == "arrivals" && housedUntil.MatchString(bare) {
+		bare = "needed until"
+	}
 	bare = copyNumber.ReplaceAllString(asOnDocument.ReplaceAllString(bare, ""), "$1")
 	v.exact(found, bare, 1)
 	var distinctive []string

@@ -91,7 +91,7 @@ var landsAt = regexp.MustCompile(`(?i)\b(?:arr|arrives|arriving|arrival|lands|la
 
 // addTime gives a date the time from the time column or the flight, unless it has a real time of its own.
 func (r *arrivalReader) addTime(m *moment) {
-	said := r.text(landingTime)
+	said := r.answer(landingTime) // "TBC" is no time
 	if found := landsAt.FindStringSubmatch(r.text("flight")); found != nil && said == "" {
 		said = found[1] + found[2]
 		if _, ok := clockIn(said + found[3]); ok {

@@ -230,6 +230,9 @@ func (r *Reading) says(field string) bool {
 	return r.all[field] != "" || r.Mapping.has(field) && !r.empty[field]
 }
 
+// LeavingDate is the part of an arrival's nights that a column of dates gives.
+const LeavingDate = "nights_wanted:last"
+
 // Choose assigns a column to a field, or to none if field is empty. If the column holds times and another holds that
 // field's dates, it becomes the time part.
 func (r *Reading) Choose(t *Table, column int, field string) {
@@ -253,7 +256,7 @@ func (r *Reading) Choose(t *Table, column int, field string) {
 	case field == "arrival_local" && s.share(isClock) >= 0.5 && s.share(isMoment) < 0.5:
 		field = "arrival_local:time"
 	case field == "nights_wanted" && s.share(isMoment) >= 0.5 && s.share(isNights) < 0.5:
-		field = "nights_wanted:last"
+		field = LeavingDate
 	}
 	r.Mapping.setColumns(field, column)
 }

@@ -421,6 +421,9 @@ func (s *screen) columns() fyne.CanvasObject {
 	options := []xwidget.Option{{Value: "", Label: "Do not import"}}
 	for _, c := range s.kind.Columns {
 		options = append(options, xwidget.Option{Value: c.Field, Label: c.Name()})
+		if strings.HasPrefix(intake.LeavingDate, c.Field+":") {
+			options = append(options, xwidget.Option{Value: intake.LeavingDate, Label: "Leaving date (until)"})
+		}
 	}
 	fields := []fyne.CanvasObject{}
 	for i, c := range s.b.read.Columns {
@@ -431,6 +434,9 @@ func (s *screen) columns() fyne.CanvasObject {
 			choices[slices.IndexFunc(options, func(o xwidget.Option) bool { return o.Value == field })].Label = label
 		}
 		choose := s.newSelect("Do not import", choices, func(o xwidget.Option) { s.mapColumn(i, o.Value) })
+		if at, ok := s.b.read.Mapping[intake.LeavingDate]; ok && at == i {
+			field = intake.LeavingDate
+		}
 		choose.SetValue(field)
 		hint := first(s.b.table, i)
 		if c.Field != "" && s.unsure[i] {

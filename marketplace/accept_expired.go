@@ -69,8 +69,10 @@ func (c AcceptExpired) Decide(v View) ([]Draft, error) {
 
 // OfferOfPairing implements [View].
 func (b *batchView) OfferOfPairing(id ID) (*Offer, error) {
-	if slices.ContainsFunc(b.born[b.followed], func(e *Entry) bool { return SubjectOf(e.Ref) == id }) {
-		return b.Offer(b.followed)
+	for offer, entries := range b.born {
+		if slices.ContainsFunc(entries, func(e *Entry) bool { return SubjectOf(e.Ref) == id }) {
+			return b.Offer(offer)
+		}
 	}
 	return b.View.OfferOfPairing(id)
 }

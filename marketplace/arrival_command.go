@@ -23,7 +23,8 @@ func (c RecordArrival) Decide(v View) ([]Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	return []Draft{{Fact: &ArrivalRecorded{Facts: facts}, Private: private, DeleteAfter: facts.keptUntil(v.System())}}, nil
+	drafts := []Draft{{Fact: &ArrivalRecorded{Facts: facts}, Private: private, DeleteAfter: facts.keptUntil(v.System())}}
+	return append(drafts, c.Personal.awaitHelpers(Personal{}, SubjectOf(v.Next(0)), facts.Org)...), nil
 }
 
 // ChangeArrival replaces what was recorded of an arrival.
@@ -80,6 +81,7 @@ func (c ChangeArrival) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	drafts := []Draft{{Subject: a.ID, Fact: &ArrivalChanged{Facts: facts}, Private: private, DeleteAfter: facts.keptUntil(v.System())}, edited}
+	drafts = append(drafts, c.Personal.awaitHelpers(PersonalOf(opened), a.ID, facts.Org)...)
 	if was := PersonalOf(opened); !a.Erased || was.Given == c.Personal.Given && was.Family == c.Personal.Family {
 		return drafts, nil
 	}

@@ -50,6 +50,7 @@ func (p *Personal) SetPickup(from Personal) {
 func (p Personal) WithoutMistyped() Personal {
 	p.Phone = written.WithoutMistypedAbroad(p.Phone)
 	p.TaxiPhone, p.MetByPhone = written.WithoutMistyped(p.TaxiPhone), written.WithoutMistyped(p.MetByPhone)
+	p.BuddyPhone, p.MentorPhone = written.WithoutMistyped(p.BuddyPhone), written.WithoutMistyped(p.MentorPhone)
 	return p
 }
 
@@ -58,7 +59,8 @@ func (p Personal) checkNumbers(saved Personal) error {
 		saved.Phone = p.Phone
 	}
 	return cmp.Or(CheckNumbers("phone", p.Phone, saved.Phone), CheckNumbers("taxi_phone", p.TaxiPhone, saved.TaxiPhone),
-		CheckNumbers("met_by_phone", p.MetByPhone, saved.MetByPhone))
+		CheckNumbers("met_by_phone", p.MetByPhone, saved.MetByPhone),
+		CheckNumbers("helper_phone", p.BuddyPhone, saved.BuddyPhone), CheckNumbers("helper_phone", p.MentorPhone, saved.MentorPhone))
 }
 
 // MetByNobody is the MetBy of someone who makes their own way from the airport.
@@ -73,17 +75,22 @@ func (p *Personal) Meeter() (name, phone string) {
 	return p.MetBy, p.MetByPhone
 }
 
-// MeeterHasLeft reports whether the colleague who is to meet them has left. Only a name is recorded, so it is false while
-// any member has that name.
+// MeeterHasLeft reports whether the colleague who is to meet them has left, or may be someone who is stopped. Only a name
+// is recorded, so nobody has left while any member has that name.
 func (a *Arrival) MeeterHasLeft(v View) (left bool, _ error) {
 	if !a.ArrangedFor(GapPickup) || LandedBy(a.Facts.At) < InstantOf(v.Now()) {
 		return false, nil
 	}
 	opened, err := a.Opened(v.Opened)
 	personal := PersonalOf(opened)
-	name, _ := personal.Meeter()
+	name, phone := personal.Meeter()
 	if err != nil || name == "" {
 		return false, err
+	}
+	if guards, ok := safeguardsOf(v); ok {
+		if alike, err := guards.Resembles(v, name, phone); err != nil || len(alike) > 0 {
+			return err == nil, err
+		}
 	}
 	for _, p := range v.System().Persons {
 		text, err := v.Text(p.Name)

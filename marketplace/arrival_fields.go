@@ -18,6 +18,7 @@ var guestFieldLabels = map[Field]string{
 	fieldWomensRoom: "You can have a room for women", fieldMetBy: "Who will meet you", fieldMetByPhone: "Number to call at the airport",
 	fieldTaxiFare: "Who pays for the taxi", fieldLeavingReason: "Why you left the trust",
 	fieldVolunteerWish: "Your wish about a volunteer", fieldMessageWords: "What you wrote in your email", FieldAddress: "Address",
+	fieldBuddy: "Named as your buddy", fieldBuddyPhone: "Buddy’s number", fieldMentor: "Named as your mentor", fieldMentorPhone: "Mentor’s number",
 }
 
 // Describe returns a sealed field about a newcomer as they would read it. The text is empty for a field that is about

@@ -92,6 +92,17 @@ func (p Personal) mergedWith(other Personal, choices *differ.Choices) Personal {
 		p.Taxi = cmp.Or(p.Taxi, other.Taxi)
 		p.TaxiPhone = choices.Text("Taxi phone number", p.TaxiPhone, other.TaxiPhone)
 	}
+	for _, kind := range NamedKinds { // a name keeps its own number
+		words := func(p *Personal) string { return joinKnown(p.Helper(kind)) }
+		kept := &p
+		if words(&p) == "" {
+			kept = &other
+		} else if conflict(words(&p), words(&other)) {
+			kept = differ.Pick(choices, "Named "+kind.String(), &p, &other, words)
+		}
+		name, phone := kept.Helper(kind)
+		p.SetHelper(kind, name, phone)
+	}
 	p.TaxiFare = choices.Text("Who pays for the taxi", p.TaxiFare, other.TaxiFare)
 	p.Wish = choices.Text("Wish about a volunteer", p.Wish, other.Wish)
 	p.WomensRoom = choices.Text("Can have a room for women", p.WomensRoom, other.WomensRoom)

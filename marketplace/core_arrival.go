@@ -107,6 +107,8 @@ type Personal struct {
 	WomensRoom      string // whether they can have a room for women: "yes", "no" or empty
 
 	MetBy, MetByPhone string // see [Personal.Meeter]
+
+	Buddy, BuddyPhone, Mentor, MentorPhone string // see [Personal.Helper]
 }
 
 const (
@@ -114,6 +116,8 @@ const (
 	fieldWomensRoom Field = 227
 	fieldMetBy      Field = 250
 	fieldMetByPhone Field = 251
+
+	fieldBuddy, fieldBuddyPhone, fieldMentor, fieldMentorPhone Field = 290, 291, 292, 293
 )
 
 // personalField ties one text of [Personal] to the sealed field that stores it.
@@ -143,6 +147,10 @@ func (p *Personal) texts() []personalField {
 		{fieldWomensRoom, "answer about rooms for women", MaxName, true, &p.WomensRoom},
 		{fieldMetBy, "name for the pickup", MaxName, true, &p.MetBy},
 		{fieldMetByPhone, "phone number for the pickup", MaxName, true, &p.MetByPhone},
+		{fieldBuddy, "buddy’s name", MaxName, true, &p.Buddy},
+		{fieldBuddyPhone, "buddy’s phone number", MaxName, true, &p.BuddyPhone},
+		{fieldMentor, "mentor’s name", MaxName, true, &p.Mentor},
+		{fieldMentorPhone, "mentor’s phone number", MaxName, true, &p.MentorPhone},
 	}
 }
 

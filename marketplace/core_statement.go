@@ -133,6 +133,7 @@ type HostAwaited struct {
 	Volunteers bool   `cbor:"3,keyasint,omitzero"` // they also offered other help
 
 	Offer OfferFacts `cbor:"4,keyasint,omitzero"` // instead of a room; the person's details and its text are sealed
+	Guest ID         `cbor:"5,keyasint,omitzero"` // instead of either: see [Personal.Helper]
 }
 
 // Kind implements [Fact].
@@ -143,7 +144,7 @@ func (HostAwaited) Version() uint { return 1 }
 
 func (f *HostAwaited) owner() string { return f.Org }
 func (f *HostAwaited) valid(Date) bool {
-	return f.Org != "" && f.Room.IsZero() == (f.Offer.Org == f.Org)
+	return f.Org != "" && (!f.Guest.IsZero() || f.Room.IsZero() == (f.Offer.Org == f.Org))
 }
 
 // NoticeKey identifies one thing that a person is told once. Package notice defines the kinds and causes.

@@ -55,6 +55,15 @@ func (c ImportPerson) Decide(v View) ([]Draft, error) {
 	return append(added, details...), err
 }
 
+// RefuseDouble refuses a new member who may already have a record, because a second one would escape a stop on the first.
+func (c ImportPerson) RefuseDouble(v View) error {
+	member, doubt, err := memberLike(v, RoomContact{HostName: c.Name, Email: c.Email}, c.Org)
+	if err == nil && (doubt || !member.IsZero()) {
+		return Errorf(Refused, "%s may already have a record. Find or add them on the People page, and check that their phone number is the same.", c.Name)
+	}
+	return err
+}
+
 // KnownMember is a member with the details that a list may know them by.
 type KnownMember struct {
 	*Person

@@ -117,12 +117,50 @@ func (c AddAwaitedVolunteer) Decide(v View) ([]Draft, error) {
 			"Find or add them on the People page, then discard this offer. "+
 			"Ask the lead to paste the email again, unless the same offer is already listed.")
 	}
-	drafts, err := ImportPerson{Name: w.Name, Org: w.org, Roles: RoleVolunteer, Email: w.Email, Phone: written.WithoutMistyped(w.phone)}.Decide(v)
+	who := ImportPerson{Name: w.Name, Org: w.org, Email: w.Email, Phone: written.WithoutMistyped(w.phone)}
+	drafts, err := AddVolunteer{who, w.Offers}.add(v)
 	if err != nil {
 		return nil, err
 	}
-	for _, offer := range w.Offers {
-		offer.Facts.Volunteer, offer.Facts.Org = ID{}, w.org // checked as the actor's, because the member does not exist yet
+	return append(drafts, erased...), nil
+}
+
+// AddVolunteer adds someone who has no computer, with their offers. If the actor cannot add members, the offers wait for a coordinator.
+type AddVolunteer struct {
+	Who    ImportPerson
+	Offers []MakeOffer
+}
+
+// Decide implements [Command].
+func (c AddVolunteer) Decide(v View) (drafts []Draft, _ error) {
+	if err := c.Who.RefuseDouble(v); err != nil {
+		return nil, err
+	}
+	if v.Actor().manages() {
+		return c.add(v)
+	}
+	if c.Who.Email == "" {
+		return nil, Errorf(Invalid, "Enter their work email address, so that a coordinator can check who they are.").On("email")
+	}
+	for _, offer := range c.Offers {
+		offer.Facts.Org = c.Who.Org
+		saved, err := offer.await(v, c.Who)
+		if err != nil {
+			return nil, err
+		}
+		drafts = append(drafts, saved...)
+	}
+	return drafts, nil
+}
+
+func (c AddVolunteer) add(v View) ([]Draft, error) {
+	c.Who.Roles = RoleVolunteer
+	drafts, err := c.Who.Decide(v)
+	if err != nil {
+		return nil, err
+	}
+	for _, offer := range c.Offers {
+		offer.Facts.Volunteer, offer.Facts.Org = ID{}, c.Who.Org // checked as the actor's, because the member does not exist yet
 		made, err := offer.Decide(v)
 		if err != nil {
 			return nil, err
@@ -135,7 +173,7 @@ func (c AddAwaitedVolunteer) Decide(v View) ([]Draft, error) {
 		}
 		drafts = append(drafts, made...)
 	}
-	return append(drafts, erased...), nil
+	return drafts, nil
 }
 
 // awaitedOffers undoes the offers that are still waiting, and returns the entries to erase.

@@ -51,6 +51,11 @@ var peopleRefusals = refusals{
 		s.Join(jo.Name, "RA2", m.RoleVolunteer)
 		s.no(s.Founder, m.AddAwaitedVolunteer{Email: jo.Email}).may(s.Founder, m.AddAwaitedVolunteer{Email: jo.Email, Discard: true})
 	},
+	"their phone number is the same": func(s *refusal) {
+		jo := s.Join("Jo Marsh", "RA2", m.RoleVolunteer)
+		offer := m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferBuddy, Org: "RA2", Volunteer: jo.Person, Capacity: 1}}
+		s.no(s.Founder, m.AddVolunteer{Who: m.ImportPerson{Name: "Jo Marsh", Org: "RA2"}, Offers: []m.MakeOffer{offer}}).may(s.Founder, offer)
+	},
 	"any note from their lead": func(s *refusal) {
 		listed := m.ImportRoom{Facts: s.listing(func(f *m.RoomFacts) { f.Import = [16]byte{1} }).Facts, Week: 9000}
 		s.room = s.Founder.Do(listed).Began[0]

@@ -55,6 +55,8 @@ type Safeguards interface {
 	OfferClearance(v View, o *Offer) (Clearance, error)
 	// ConfirmCautions returns what else a lead must check before confirming a booking, in sentences.
 	ConfirmCautions(v View, r *Room, b *Booking) ([]string, error)
+	// Resembles compares someone who is only known by a name and number with the people who are stopped.
+	Resembles(v View, name, phone string) ([]string, error)
 }
 
 // SafeguardIndex is a [HelpIndex] that applies approvals and stops to commands.

@@ -2,7 +2,9 @@ package main
 
 import (
 	"errors"
+	"slices"
 
+	"settle.example/settle/internal/feature/namedhelp"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -10,7 +12,7 @@ import (
 // arrangedCmd records an arrangement made outside Settle.
 type arrangedCmd struct {
 	Arrival    string           `arg:"" help:"The ID of the arrival. You can enter just the first 6 characters."`
-	What       string           `arg:"" enum:"bed,pickup,dates" help:"What has been arranged: bed, pickup or dates. Use dates to confirm that the booking dates are correct, even though they do not match the flight."`
+	What       string           `arg:"" enum:"bed,pickup,dates,buddy,mentor" help:"What has been arranged: bed, pickup, dates, buddy or mentor. Use dates to confirm that the booking dates are correct, even though they do not match the flight."`
 	From       marketplace.Date `placeholder:"DATE" help:"The first night of the stay. Default: the first night needed."`
 	To         marketplace.Date `placeholder:"DATE" help:"The leaving date. Default: the day after the last night needed."`
 	Address    string           `placeholder:"TEXT" help:"For a bed, its address and any phone number. This is encrypted, and is shown in the arrival pack."`
@@ -19,6 +21,10 @@ type arrangedCmd struct {
 	TaxiFare   *string          `placeholder:"TEXT" help:"For a pickup, who pays for the taxi, such as 'The trust'."`
 	MetBy      string           `placeholder:"NAME" help:"For a pickup, the colleague who will meet them, or 'nobody' if they will make their own way. This is encrypted, and is shown in the arrival pack."`
 	MetByPhone string           `placeholder:"TEXT" help:"With --met-by, the colleague's phone number."`
+	Name       string           `placeholder:"NAME" help:"For a buddy or mentor, their name. This is encrypted, and is not shown in the arrival pack."`
+	Phone      string           `placeholder:"TEXT" help:"With --name, their phone number."`
+	Add        bool             `help:"Add the named buddy or mentor as a volunteer."`
+	Confirm    bool             `help:"Match the named buddy or mentor with this person, once they are added and approved."`
 	Undo       bool             `help:"Remove the record of this arrangement, including who was to meet them."`
 	Only       string           `placeholder:"ID" help:"With --undo, remove only the arrangement whose ID a task gives."`
 }
@@ -46,8 +52,39 @@ func (c *arrangedCmd) chosen(e *env, s *sqlite.Store, arrival marketplace.ID) (s
 	return said, err
 }
 
+// runForHelper names a buddy or mentor, or takes one of the steps that follow.
+func (c *arrangedCmd) runForHelper(e *env, kind marketplace.OfferKind) error {
+	chosen := slices.DeleteFunc([]bool{c.Name != "", c.Add, c.Confirm, c.Undo}, func(on bool) bool { return !on })
+	others := arrangedCmd{Arrival: c.Arrival, What: c.What, Name: c.Name, Phone: known(c.Name != "", c.Phone), Add: c.Add, Confirm: c.Confirm, Undo: c.Undo}
+	if len(chosen) != 1 || *c != others {
+		return usageError{errors.New("for a buddy or mentor, use only one of --name (with --phone), --add, --confirm and --undo")}
+	}
+	return e.withID(e.arrival, c.Arrival, func(s *sqlite.Store, id marketplace.ID) error {
+		var command marketplace.Command = namedhelp.Note{Guest: id, Kind: kind, Name: c.Name, Phone: c.Phone}
+		if c.Add {
+			command = namedhelp.Add{Guest: id, Kind: kind}
+		} else if c.Confirm {
+			command = namedhelp.Match{Guest: id, Kind: kind}
+		}
+		if _, err := e.do(s, command); err != nil {
+			return err
+		}
+		return e.showArrival(s, id)
+	})
+}
+
 // Run records it and shows the arrival.
 func (c *arrangedCmd) Run(e *env) error {
+	if kind, err := marketplace.ParseOfferKind(c.What); err == nil && slices.Contains(marketplace.NamedKinds, kind) {
+		return c.runForHelper(e, kind)
+	}
+	if c.Name+c.Phone != "" || c.Add || c.Confirm {
+		return usageError{errors.New("use --name, --phone, --add and --confirm only for a buddy or mentor")}
+	}
+	return c.runForGap(e)
+}
+
+func (c *arrangedCmd) runForGap(e *env) error {
 	if c.Only != "" && !c.Undo {
 		return usageError{errors.New("--only needs --undo")}
 	}

@@ -190,11 +190,15 @@ type arrivalDetailOut struct {
 	Wish      string       `json:"volunteer_wish,omitempty"`
 	ToTravel  []string     `json:"needed_to_travel,omitempty"`
 
-	MetBy      string       `json:"met_by,omitempty"`
-	MetByPhone string       `json:"met_by_phone,omitempty"`
-	WomensRoom string       `json:"womens_room,omitempty"`
-	InUK       bool         `json:"already_in_uk,omitempty"`
-	History    []historyOut `json:"history"`
+	MetBy       string       `json:"met_by,omitempty"`
+	MetByPhone  string       `json:"met_by_phone,omitempty"`
+	Buddy       string       `json:"named_buddy,omitempty"`
+	BuddyPhone  string       `json:"named_buddy_phone,omitempty"`
+	Mentor      string       `json:"named_mentor,omitempty"`
+	MentorPhone string       `json:"named_mentor_phone,omitempty"`
+	WomensRoom  string       `json:"womens_room,omitempty"`
+	InUK        bool         `json:"already_in_uk,omitempty"`
+	History     []historyOut `json:"history"`
 }
 
 // Run shows it.
@@ -267,6 +271,7 @@ func (e *env) showArrival(s *sqlite.Store, id marketplace.ID) error {
 		MetBy: known(d.Personal.MeeterWords() != "", d.Personal.MetBy), MetByPhone: known(d.Personal.MeeterWords() != "", d.Personal.MetByPhone),
 		Taxi: d.Personal.Taxi, TaxiPhone: d.Personal.TaxiPhone, TaxiFare: d.Personal.TaxiFare, Wish: d.Personal.VolunteerWish(),
 		WomensRoom: d.Personal.WomensRoom, History: historyOf(changes), InUK: starters[id].InUK,
+		Buddy: d.Personal.Buddy, BuddyPhone: d.Personal.BuddyPhone, Mentor: d.Personal.Mentor, MentorPhone: d.Personal.MentorPhone,
 	}
 	check, err := travel.Read(e.ctx, s, id, e.time())
 	if err != nil {
@@ -297,7 +302,8 @@ func (e *env) showArrival(s *sqlite.Store, id marketplace.ID) error {
 			"Waiting to move to", ref.OrganisationName(d.MovingTo), "Workplace", ref.SiteName(d.Site), "Staff group", ref.StaffGroupLabel(d.Group),
 			"Route", d.Route.Label(), comes, when, "Airport", d.Airport, "Flight", d.Flight, "Terminal", d.Terminal, "Nights needed", nightsNeeded(d.Nights),
 			"Needs", strings.Join(d.Needs.Labels(), ", "), "Bed", bedWords(&d.ArrivalRow), "Email", d.Email, "Phone", d.Phone, "Other needs", d.Note,
-			"Taxi", d.Personal.TaxiWords(), "Met by", d.Personal.MeeterWords(), "Wish about a volunteer", out.Wish, "Room for women", out.WomensRoom)
+			"Taxi", d.Personal.TaxiWords(), "Met by", d.Personal.MeeterWords(), "Wish about a volunteer", out.Wish, "Room for women", out.WomensRoom,
+			"Named buddy", strings.TrimSpace(out.Buddy+" "+out.BuddyPhone), "Named mentor", strings.TrimSpace(out.Mentor+" "+out.MentorPhone))
 		for _, said := range out.Arranged {
 			p.f("%s.\n", said)
 		}

@@ -50,7 +50,7 @@ type cli struct {
 	Arrived  arrivedCmd  `cmd:"" group:"work" help:"Record that people arrived and were met on their planned dates."`
 	Left     leftCmd     `cmd:"" group:"work" help:"Record that people left their rooms on their planned dates."`
 	Close    closeCmd    `cmd:"" group:"work" help:"Record that someone is no longer coming or has left the trust, and cancel their requests, future bookings and volunteer support."`
-	Arranged arrangedCmd `cmd:"" group:"work" help:"Record a bed or pickup arranged outside Settle."`
+	Arranged arrangedCmd `cmd:"" group:"work" help:"Record a bed, pickup, buddy or mentor arranged outside Settle."`
 	Reopen   reopenCmd   `cmd:"" group:"work" help:"Reopen an arrival's record after it has been closed."`
 	Move     moveCmd     `cmd:"" group:"work" help:"Move an arrival’s record to another trust."`
 	Held     heldCmd     `cmd:"" group:"work" help:"Save everything Settle holds about a person, for a subject access request."`

@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/feature/giveaway"
 	"settle.example/settle/internal/feature/movedin"
+	"settle.example/settle/internal/feature/namedhelp"
 	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/feature/waiting"
@@ -242,7 +243,14 @@ func commandLine(c marketplace.Command) string {
 	case marketplace.RecordMove:
 		return words("listing moved", short(c.Room))
 	case safety.Approve:
-		return words("approve", short(c.People[0]), "--checks home --room", short(c.Room), flag("on", c.On))
+		room := known(!c.Room.IsZero(), "--room "+short(c.Room))
+		return words("approve", short(c.People[0]), "--checks", strings.Join(c.Checks.Codes(), ","), room, flag("on", c.On))
+	case namedhelp.Note:
+		return words("arranged", short(c.Guest), c.Kind.String(), "--undo")
+	case namedhelp.Add:
+		return words("arranged", short(c.Guest), c.Kind.String(), "--add")
+	case namedhelp.Match:
+		return words("arranged", short(c.Guest), c.Kind.String(), "--confirm")
 	case safety.ConfirmComputers:
 		return words("placements confirm-computer", short(c.Person))
 	case safety.RemoveComputers:

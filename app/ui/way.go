@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/feature/giveaway"
 	"settle.example/settle/internal/feature/movedin"
+	"settle.example/settle/internal/feature/namedhelp"
 	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/feature/waiting"
@@ -190,6 +191,11 @@ func question(w marketplace.Way) (Question, bool) {
 		q.Body = "Marking this email as followed up does not change their flight. If you have not entered the new details, " +
 			"go back and do that first. Otherwise their driver and host will expect them at the old time."
 		return q, c.Topic() == marketplace.MessageFlight && !c.Reopen
+	case safety.Approve:
+		q.Body, q.Destructive = w.Say, false
+		return q, w.Say != ""
+	case namedhelp.Note:
+		q.Body = "Settle will remove their name and number from this guest’s record. It will not tell them."
 	case diary.Erase:
 		q.Body = "The note will be erased from every computer. You cannot undo this."
 	case marketplace.SamePerson:
@@ -276,6 +282,10 @@ func doneToast(c marketplace.Command) string {
 			return "The offer has been discarded."
 		}
 		return "The volunteer has been added with their offers. A lead can now record their checks."
+	case namedhelp.Add:
+		return "The volunteer has been added."
+	case namedhelp.Match:
+		return "The match has been saved."
 	case giveaway.Remove:
 		return "The details have been removed from the listing."
 	case marketplace.AddAwaitedHost:

@@ -78,7 +78,7 @@ var rules = []rule{
 			"~/internal/commute", "~/internal/household", "~/internal/filekind", "~/internal/outbox", "~/internal/rename", "~/internal/synced",
 			sqlite, "golang.org/x/sys/...", "golang.org/x/image/...", "golang.org/x/text/...", "github.com/klauspost/compress/...",
 		}, features(
-			"backupplan", "caution", "delivery", "diary", "giveaway", "history", "lookup", "movedin", "news", "older", "outing",
+			"namedhelp", "backupplan", "caution", "delivery", "diary", "giveaway", "history", "lookup", "movedin", "news", "older", "outing",
 			"probable", "rentpaid", "roomsearch", "roster", "shortage", "support", "waiting",
 		)),
 		why: "the store keeps the log and its projections, signs and seals what it writes: it knows the market with its reference data, the log's bytes and the keys, no window and no network",

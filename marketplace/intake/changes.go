@@ -282,6 +282,8 @@ func (c *Change) person(was, is *marketplace.Personal) {
 	c.text("payer of the taxi", was.TaxiFare, is.TaxiFare)
 	c.text("name for the pickup", was.MetBy, is.MetBy)
 	c.text("phone number for the pickup", was.MetByPhone, is.MetByPhone)
+	c.text("named buddy", strings.TrimSpace(was.Buddy+" "+was.BuddyPhone), strings.TrimSpace(is.Buddy+" "+is.BuddyPhone))
+	c.text("named mentor", strings.TrimSpace(was.Mentor+" "+was.MentorPhone), strings.TrimSpace(is.Mentor+" "+is.MentorPhone))
 	c.text("wish about a volunteer", was.Wish, is.Wish)
 	c.text("answer about rooms for women", was.WomensRoom, is.WomensRoom)
 	c.text("reference", was.Reference, is.Reference)

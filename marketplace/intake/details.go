@@ -32,6 +32,10 @@ var detailColumns = []Column{
 	{"womens_room", "Can have a room for women", nil, false},
 	{"meeter", "Colleague who will meet them", nil, false},
 	{"meeter_phone", "Phone of the colleague who will meet them", nil, false},
+	{"named_buddy", "Named buddy", nil, false},
+	{"named_buddy_phone", "Phone of the named buddy", nil, false},
+	{"named_mentor", "Named mentor", nil, false},
+	{"named_mentor_phone", "Phone of the named mentor", nil, false},
 }
 
 // firmAndPhone matches "Wey Cars (tel. 01632 960123)". A firm has no long number, so a cell with 2 numbers stays whole.
@@ -63,6 +67,10 @@ func (r *arrivalReader) details(p *marketplace.Personal) {
 	p.Taxi, p.TaxiPhone, p.Wish = stated("taxi"), numberToRing(stated("taxi_phone")), cmp.Or(stated("volunteer_wish"), r.wishInPreference())
 	p.TaxiFare = stated("taxi_fare")
 	p.MetBy, p.MetByPhone = stated("meeter"), numberToRing(stated("meeter_phone"))
+	for _, kind := range marketplace.NamedKinds {
+		field := "named_" + kind.String()
+		p.SetHelper(kind, stated(field), r.localNumber(numberToRing(stated(field+"_phone"))))
+	}
 	p.WomensRoom = womensRoomIn(r.answer("womens_room"))
 	if parts := firmAndPhone.FindStringSubmatch(p.Taxi); parts != nil && p.TaxiPhone == "" {
 		p.Taxi, p.TaxiPhone = parts[1], parts[2]

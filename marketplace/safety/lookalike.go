@@ -56,12 +56,35 @@ func (d *desk) memberLookalikes(person marketplace.ID) []string {
 	if len(d.stops().all) == 0 || d.sys.Persons[person] == nil || person == d.me.Person || d.stops().people[person] {
 		return nil
 	}
-	if ends := d.approvalEnds(d.merges().Kept(person)); max(ends.host, ends.volunteer, ends.driver) > d.now {
+	if d.isApproved(person) {
 		return nil
 	}
 	contact, err := marketplace.ContactOf(d.View, person)
 	d.found(err)
 	return d.lookalikes(d.personName(person), marketplace.RoomContact{Email: contact.Email, Phone: contact.Phone})
+}
+
+func (d *desk) isApproved(person marketplace.ID) bool {
+	ends := d.approvalEnds(d.merges().Kept(person))
+	return max(ends.host, ends.volunteer, ends.driver) > d.now
+}
+
+// Resembles implements [marketplace.Safeguards]. It is empty for a lead or an approved member, whose identity is known.
+func (Guards) Resembles(v marketplace.View, name, phone string) ([]string, error) {
+	return withDesk(v, func(d *desk) ([]string, error) {
+		if !isStaff(d.me) {
+			return nil, nil
+		}
+		alike := d.lookalikes(name, marketplace.RoomContact{HostName: name, Phone: phone})
+		if len(alike) == 0 {
+			return nil, nil
+		}
+		member, err := marketplace.MemberKnownAs(v, name, phone)
+		if p := d.sys.Persons[member]; p != nil && !d.stops().people[member] && (d.isApproved(member) || isStaff(marketplace.Actor{Roles: p.Roles})) {
+			return nil, err
+		}
+		return alike, err
+	})
 }
 
 // lookalikes returns a sentence for each stop whose subject shares any of someone's details.

@@ -147,9 +147,13 @@ func (a *asking) guestsWithOtherPlans(ctx context.Context, only marketplace.ID) 
 	if !only.IsZero() {
 		whose = "v.arrival = (SELECT id FROM aggregate WHERE subject = ?1)"
 	}
-	hasLeavers := false
+	stops, err := safety.Guards{}.StoppedRooms(trialView{ctx, a})
+	if err != nil {
+		return nil, err
+	}
+	mayLackMeeter := stops != nil
 	for person := range a.sys.Persons {
-		hasLeavers = hasLeavers || a.sys.HasLeft(person, 0)
+		mayLackMeeter = mayLackMeeter || a.sys.HasLeft(person, 0)
 	}
 	found, err := collect(ctx, a, `SELECT id, 0 FROM arrival v WHERE `+whose+` AND at > ?2 - 86400 AND arranged <> ''
 			AND (max(lands_since, airport_since) > 0 OR ?5 AND char(10) || arranged LIKE '%' || char(10) || {gap: pickup} || ' %'
@@ -157,7 +161,7 @@ func (a *asking) guestsWithOtherPlans(ctx context.Context, only marketplace.ID) 
 		UNION SELECT v.id, v.at FROM (SELECT 1 FROM statement WHERE kind = ?4 LIMIT 1) CROSS JOIN arrival v
 			CROSS JOIN gap g ON g.arrival = v.arrival
 			WHERE `+whose+` AND v.at < ?2 AND v.closed = 0 AND g.kind = {gap: bed} AND g.starts < ?3 ORDER BY 2`,
-		[]any{orNull(only), a.now, a.today, marketplace.StayImported{}.Kind(), hasLeavers},
+		[]any{orNull(only), a.now, a.today, marketplace.StayImported{}.Kind(), mayLackMeeter},
 		func(l *taskrows.Landing) []any { return []any{&l.Arrival, &l.At} })
 	for i := 0; i < len(found) && err == nil; i++ {
 		var stays []marketplace.Range

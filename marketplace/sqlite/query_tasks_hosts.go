@@ -3,6 +3,7 @@ package sqlite
 import (
 	"context"
 
+	"settle.example/settle/internal/feature/namedhelp"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/taskrows"
 )
@@ -55,6 +56,9 @@ func (a *asking) readAwaitedHosts(ctx context.Context, rows *taskrows.Rows) erro
 	}
 	if len(all) > 0 && err == nil {
 		rows.AwaitedHelp, err = marketplace.AwaitedVolunteers(v)
+	}
+	if err == nil {
+		rows.Named, err = namedhelp.Waiting(v, all)
 	}
 	return err
 }

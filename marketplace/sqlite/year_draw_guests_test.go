@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/diary"
+	"settle.example/settle/internal/feature/namedhelp"
 	"settle.example/settle/internal/feature/waiting"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
@@ -27,6 +28,9 @@ var guestDraws = []commandDraw{
 		phone := s.phone()
 		return m.EditPersonal{Arrival: s.aGuest().ID, Edit: func(p *m.Personal) { p.Phone = phone }}
 	}).repeated(3),
+	draw(func(s *scene) namedhelp.Note {
+		return namedhelp.Note{Guest: s.aGuest().ID, Kind: anyOf(s.week, m.NamedKinds...), Name: s.unique("Helper%d"), Phone: s.phone()}
+	}),
 	draw(func(s *scene) m.CloseArrival {
 		g, open := s.aGuest(), &m.Agreed{}
 		for _, b := range s.staysOf(g) {

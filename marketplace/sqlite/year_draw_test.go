@@ -51,7 +51,7 @@ var notDrawn = map[string]string{
 		safety.CarryVisit membermerge.decided`,
 	"it writes what drawn commands write": `demo.changeDays listroom.newRoom listroom.changeInHome intake.noted intake.watched
 		reimport.Undo marketplace.TakeBack marketplace.undoDates reply.saveMessage marketplace.AcceptExpired region.moveToArea
-		listroom.addHost matching.afterMatch reply.SupportRequest waiting.Want`,
+		listroom.addHost matching.afterMatch reply.SupportRequest waiting.Want namedhelp.Add namedhelp.Match marketplace.AddVolunteer`,
 	"it writes nothing of its own": `demo.failed marketplace.Preview intake.memberLists intake.inspection markettest.looking
 		markettest.deciding resident.RefuseExpired rentpaid.CheckAndExport rentpaid.ViewBooking`,
 	"it only records that something was read":                   "accesslog.MarkRead accesslog.Export intake.laterAnswers payment.List",

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/feature/namedhelp"
 	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/internal/test/expect"
@@ -81,6 +82,8 @@ func (w *week) noteSecrets(by *colleague, command m.Command, r m.Receipt) {
 				}
 			}
 		}
+	case namedhelp.Note:
+		news = append(news, secret{text: c.Phone})
 	case m.EditPersonal:
 		var p m.Personal
 		c.Edit(&p)

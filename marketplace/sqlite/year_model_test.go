@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/feature/namedhelp"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/leaver"
 	"settle.example/settle/marketplace/membermerge"
@@ -206,6 +207,8 @@ func (w *week) noteGuest(by *colleague, command m.Command, r m.Receipt) {
 		w.guest(c.Arrival).keptFrom = maps.Clone(w.guest(c.Arrival).keptFrom)
 	case m.EditPersonal:
 		c.Edit(&w.guest(c.Arrival).personal)
+	case namedhelp.Note:
+		w.guest(c.Guest).personal.SetHelper(c.Kind, c.Name, c.Phone)
 	case payment.Set:
 		if g := w.guest(c.Arrival); g != nil {
 			g.paysHerselfAt = g.Facts.Org

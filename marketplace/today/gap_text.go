@@ -354,7 +354,7 @@ func (r *reader) describePickupGap(t *text, a *marketplace.ArrivalRow, g marketp
 		}
 	case marketplace.CauseGone, marketplace.CauseCancelled:
 		if g.About.IsZero() {
-			return fmt.Sprintf("%s was to meet %s, but has left", a.Personal.MetBy, a.Name),
+			return fmt.Sprintf("%s was to meet %s, but is no longer available", a.Personal.MetBy, a.Name),
 				lands + "Record who will meet them instead, or remove the arrangement and ask a volunteer."
 		}
 		title = fmt.Sprintf("The driver for %s can no longer come", a.Name)

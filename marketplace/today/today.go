@@ -124,7 +124,7 @@ var finders = []func(*reader){
 	(*reader).findSearchTasks, (*reader).findWishesToMove, (*reader).findWorkloadTasks, (*reader).findAwaitedHelp,
 	(*reader).findPhoneCalls, (*reader).findExpiredRequests, (*reader).findUnnamedNodes, (*reader).findSharingTasks,
 	(*reader).findUnfinishedOffers, (*reader).findRequestsBeforeClaim, (*reader).findOfferedRooms, (*reader).findRentsToAgree,
-	(*reader).findAwaitedHosts, (*reader).findAwaitedVolunteers, (*reader).findAgeingFacts, (*reader).findNewNumbers,
+	(*reader).findAwaitedHosts, (*reader).findAwaitedVolunteers, (*reader).findNamedHelpers, (*reader).findAgeingFacts, (*reader).findNewNumbers,
 	(*reader).findUnreadyRooms, (*reader).findWrongClaims, (*reader).findGiveaways, (*reader).findOverloads, (*reader).findOutdatedHelp,
 	(*reader).findComputerTasks, (*reader).findMemberTasks, (*reader).findAreaTasks, (*reader).findPledgeTasks,
 	(*reader).findIncidentTasks, (*reader).findDisplacedGuests, (*reader).findStopTasks, (*reader).findApprovalTasks,

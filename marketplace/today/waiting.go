@@ -1,6 +1,7 @@
 package today
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -84,4 +85,25 @@ func (r *reader) askIfTheyMet(j *marketplace.Journey, h marketplace.WantedHelp) 
 			ways:   waiting.Ways(j, h),
 		}
 	})
+}
+
+// findNamedHelpers asks for the next step towards matching each buddy or mentor whom a lead has named.
+func (r *reader) findNamedHelpers() {
+	for _, h := range r.rows.Named {
+		t := task{kind: taskAddVolunteer, about: h.Guest}
+		switch {
+		case h.IsDoubtful():
+			t.kind = taskReplaceVolunteer
+		case !h.Member.IsZero() && !slices.Contains(r.affairs.Orgs, h.Org): // the guest's own leads do the rest
+			continue
+		}
+		r.add(t, func() (w text) {
+			w.title, w.ways = h.Next(r.me)
+			w.detail = fmt.Sprintf("They have been named as %s’s %s (%s).", r.ArrivalName(h.Guest), h.Role(), cmp.Or(h.Phone, "no number"))
+			if h.IsDoubtful() {
+				w.also, w.why = r.notToldWords(h.Role()), strings.Join(h.Alike, " ")
+			}
+			return w
+		})
+	}
 }

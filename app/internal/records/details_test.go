@@ -25,6 +25,7 @@ var samples = map[string]any{
 	"Airport": "LGW", "Nights": 42, "Needs": m.Needs(1), "Budget": m.Pence(123_00), "Languages": []string{"ml", "fil"},
 	"Email": "ada@example.org", "Phone": "07700 900123", "Flight": "AI 131", "Terminal": "2",
 	"TaxiPhone": "01632 960160", "MetByPhone": "07700 900456", "WomensRoom": m.WomensRoomYes,
+	"BuddyPhone": "07700 900457", "MentorPhone": "07700 900458",
 }
 
 // required are the details that no record can be without.
@@ -62,6 +63,8 @@ func everyDetail(t *testing.T) (all []detail) {
 			d.without.Personal.Taxi = "Wey Cars"
 		case "MetByPhone":
 			d.without.Personal.MetBy = "Jo Marsh"
+		case "BuddyPhone", "MentorPhone":
+			d.without.Personal.Buddy, d.without.Personal.Mentor = "Liza Cruz", "Mona Reed"
 		}
 		sample, listed := samples[field.Name]
 		if !listed {
@@ -102,7 +105,7 @@ func TestEveryDetailSurvivesMerging(t *testing.T) {
 			for _, pair := range [][2]m.ArrivalSeen{{d.with, d.without}, {d.without, d.with}} { // the later record usually wins
 				merge := m.SamePerson{Arrival: s.record(pair[0]), Other: s.record(pair[1]), Choices: &differ.Choices{}}
 				s.do(merge)
-				if slices.Contains(required, d.name) || d.name == "MetByPhone" { // which is chosen together with the name
+				if slices.Contains(required, d.name) || slices.Contains([]string{"MetByPhone", "BuddyPhone", "MentorPhone"}, d.name) { // which is chosen together with the name
 					expect.Len(t, merge.Choices.Found, 1, "the user must hear that the records differ")
 					continue
 				}

@@ -168,7 +168,8 @@ func (x *export) readArrivals(ctx context.Context) error {
 	table := &sheet{name: "arrivals.csv"}
 	table.add("ref", "given_name", "family_name", "profession", "trust_ods", "work_site", "arrival_airport", "arrival_local", "nights_wanted", "need", "budget_week", "email", "phone", "flight", "note", "terminal",
 		"lead", "lead_contact", "pastoral", "pastoral_contact", "manager", "manager_contact", "supervisor", "supervisor_contact", "first_day", "buddy",
-		"taxi", "taxi_phone", "volunteer_wish", "taxi_fare", "womens_room", "meeter", "meeter_phone", "route", "languages")
+		"taxi", "taxi_phone", "volunteer_wish", "taxi_fare", "womens_room", "meeter", "meeter_phone", "route", "languages",
+		"named_buddy", "named_buddy_phone", "named_mentor", "named_mentor_phone")
 	past := &sheet{name: "past-arrivals.csv", rows: slices.Clone(table.rows)}
 	if x.sheets = append(x.sheets, table); x.All {
 		x.sheets = append(x.sheets, past)
@@ -206,7 +207,8 @@ func (x *export) readArrivals(ctx context.Context) error {
 		}
 		table.add(append(row, j.Days[marketplace.DayStart].String(), cell.If(j.Answers.Buddy != marketplace.WishUnsaid, j.Answers.Buddy.String()),
 			d.Personal.Taxi, d.Personal.TaxiPhone, d.Personal.Wish, d.Personal.TaxiFare, d.Personal.WomensRoom, d.Personal.MetBy, d.Personal.MetByPhone,
-			cell.If(d.Route != marketplace.RouteUnknown, d.Route.Label()), strings.Join(d.Languages, ", "))...)
+			cell.If(d.Route != marketplace.RouteUnknown, d.Route.Label()), strings.Join(d.Languages, ", "),
+			d.Personal.Buddy, d.Personal.BuddyPhone, d.Personal.Mentor, d.Personal.MentorPhone)...)
 		table.people = append(table.people, r.Arrival.String())
 		if waiting[r.Arrival] {
 			x.Closing = append(x.Closing, marketplace.CloseArrival{Arrival: r.Arrival, Reason: marketplace.ReasonPlansChanged})

@@ -8,10 +8,12 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/internal/deskwork"
+	"settle.example/settle/app/internal/helperform"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/diary"
+	"settle.example/settle/internal/feature/namedhelp"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/held"
 	"settle.example/settle/marketplace/pack"
@@ -34,6 +36,7 @@ func (s *screen) recordActions(d marketplace.ArrivalDetail) (all []*xwidget.Butt
 	}
 	if !d.Closed {
 		add("Find a volunteer", s.findVolunteer)
+		add(helperform.Label, func() { helperform.Show(s.desk, namedhelp.Note{Guest: d.Arrival, Kind: marketplace.OfferBuddy}, nil) })
 		if s.journey.Home.State < marketplace.HomeFound || s.needsRoom() {
 			add("Has their own home", s.askOwnHome)
 		}

@@ -18,9 +18,11 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/correction"
+	"settle.example/settle/internal/feature/namedhelp"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/travel"
 )
 
@@ -31,6 +33,7 @@ type Data interface {
 	Arrivals(ctx context.Context, f marketplace.ArrivalFilter) ([]marketplace.ArrivalRow, error)
 	Members(ctx context.Context) ([]marketplace.MemberRow, error)
 	Organisations(ctx context.Context) ([]marketplace.OrgRow, error)
+	WithView(ctx context.Context, read func(marketplace.View) error) error
 }
 
 // record is what the page has read.
@@ -43,6 +46,7 @@ type record struct {
 	travel   travel.Check
 	packGaps pack.Member
 	notes    notecard.Notes
+	helpers  []namedhelp.Helper
 }
 
 type screen struct {
@@ -158,6 +162,9 @@ func (s *screen) load() {
 		}
 		if err == nil {
 			r.notes, err = notecard.Read(ctx, s.data, id)
+		}
+		if p := r.detail.Personal; err == nil && p.Buddy+p.Mentor != "" {
+			r.helpers, err = safety.Read(ctx, s.data, namedhelp.Of, id)
 		}
 		return r, err
 	},

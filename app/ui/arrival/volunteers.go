@@ -8,11 +8,13 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/helperform"
 	"settle.example/settle/app/internal/pickupform"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/namedhelp"
 	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
@@ -79,6 +81,9 @@ func (s *screen) isMetAtUnknownAirport() bool {
 func (s *screen) buddy() *need {
 	n := &need{icon: look.IconWelcome, label: "Buddy", want: marketplace.WantBuddy, status: s.readiness(marketplace.WantBuddy)}
 	s.addVolunteers(n, marketplace.OfferBuddy)
+	if s.addNamed(n, marketplace.OfferBuddy) {
+		return n
+	}
 	missing := n.status.State == marketplace.ProvisionMissing && !s.detail.Closed
 	if missing && s.journey.MayTick {
 		n.say(xwidget.Body, s.buddyWanted())
@@ -93,6 +98,24 @@ func (s *screen) buddy() *need {
 		n.urge("Find a buddy", find)
 	}
 	return n
+}
+
+// addNamed shows a helper who has been named but not matched, with the next step. It reports whether there is one.
+func (s *screen) addNamed(n *need, kind marketplace.OfferKind) bool {
+	i := slices.IndexFunc(s.helpers, func(h namedhelp.Helper) bool { return h.Kind == kind })
+	if i < 0 {
+		return false
+	}
+	h := s.helpers[i]
+	if n.status = (marketplace.Provided{State: marketplace.ProvisionToCheck, Label: "Named"}); h.IsDoubtful() {
+		n.status = unavailable
+	}
+	next, ways := h.Next(s.desk.Me().Actor)
+	edit := ui.CompactButton(xwidget.Quiet, "Edit name", func() {
+		helperform.Show(s.desk, namedhelp.Note{Guest: h.Guest, Kind: kind, Name: h.Name, Phone: h.Phone}, nil)
+	})
+	n.tasks = append(n.tasks, task(marketplace.Task{Title: h.Words(), Detail: next + "."}, append(ui.WayButtons(s.desk, ways), edit)))
+	return true
 }
 
 func (s *screen) buddyWanted() string {
@@ -111,6 +134,12 @@ func (s *screen) buddyWanted() string {
 // otherHelp gives a row to each mentor or other volunteer who has been asked or is helping, and to each wish that has none.
 func (s *screen) otherHelp() (all []*need) {
 	awaited := s.journey.AwaitedHelp()
+	if mentor := (&need{icon: look.IconPeople, label: "Mentor", want: marketplace.WantHelp}); s.addNamed(mentor, marketplace.OfferMentor) {
+		all = append(all, mentor)
+		awaited = slices.DeleteFunc(awaited, func(h marketplace.WantedHelp) bool {
+			return h.Kind == marketplace.OfferMentor && h.State == marketplace.HelpNeeded
+		})
+	}
 	slices.SortStableFunc(awaited, func(x, y marketplace.WantedHelp) int { return cmp.Compare(x.Due, y.Due) })
 	for _, p := range s.detail.Pairings {
 		if p.Kind == marketplace.OfferPickup || p.Kind == marketplace.OfferBuddy || !isOpen(p) {

@@ -59,6 +59,13 @@ func (c *ContactFields) Change() (change marketplace.SetContact) {
 	return change
 }
 
+// Of returns a new member with these details.
+func (c *ContactFields) Of(name, org string) marketplace.ImportPerson {
+	return marketplace.ImportPerson{
+		Name: strings.TrimSpace(name), Org: org, Phone: strings.TrimSpace(c.phone.Text()), Email: marketplace.BareEmail(c.email.Text()),
+	}
+}
+
 // Check shows an error at an email address that is not valid.
 func (c *ContactFields) Check() {
 	c.Email.SetError("")

@@ -5,11 +5,13 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/helperform"
 	"settle.example/settle/app/internal/pickupform"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/caution"
+	"settle.example/settle/internal/feature/namedhelp"
 	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
@@ -39,6 +41,7 @@ type prospects struct {
 	searches  []match.Search
 	byPhone   map[marketplace.ID]bool
 	replacing bool
+	anyOffers bool // of this kind
 }
 
 func (s *person) readProspects(v marketplace.View, n match.Need) (p prospects, err error) {
@@ -53,7 +56,11 @@ func (s *person) readProspects(v marketplace.View, n match.Need) (p prospects, e
 	if !a.Resident && !a.InUK() {
 		p.lands, p.airport = a.Facts.At, a.Facts.Airport
 	}
-	p.replacing = after.found
+	offers, err := marketplace.HelpIndexOf(v).OffersOfKind(n.Kind)
+	if err != nil {
+		return p, err
+	}
+	p.replacing, p.anyOffers = after.found, len(offers) > 0
 	all, err := match.Searches(v, []marketplace.ID{n.Arrival})
 	if err != nil {
 		return p, err
@@ -146,6 +153,14 @@ func (s *person) otherWays(p prospects) []fyne.CanvasObject {
 		offers = offers.Set("arrival", s.need.Arrival.String())
 	}
 	ways := []fyne.CanvasObject{button("View all offers", s.goes(offers))}
+	if !p.anyOffers { // that list would be empty too
+		ways[0] = button("Add a volunteer", s.goes(ui.To(ui.PageOffer).Set("volunteer", "new").Set("kind", s.need.Kind.String())))
+	}
+	if slices.Contains(marketplace.NamedKinds, s.need.Kind) {
+		note := namedhelp.Note{Guest: s.need.Arrival, Kind: s.need.Kind}
+		enter := func() { helperform.Show(s.desk, note, func(marketplace.Receipt) { s.back.OnTapped() }) }
+		ways = slices.Insert(ways, 0, fyne.CanvasObject(button("Name a "+s.need.Kind.String(), enter)))
+	}
 	if s.need.Kind == marketplace.OfferPickup {
 		ways = append(ways, button("Mark as arranged", func() { s.arrangePickup(s.need.Arrival, s.load) }))
 	}

@@ -43,8 +43,8 @@ func (c *backgroundChoice) load(desk ui.Desk, data Data, loaded func()) {
 }
 
 // showFor hides the question while a lead makes an offer for someone else.
-func (c *backgroundChoice) showFor(volunteer marketplace.ID) {
-	c.field.Hidden = !c.loaded || !volunteer.IsZero()
+func (c *backgroundChoice) showFor(own bool) {
+	c.field.Hidden = !c.loaded || !own
 }
 
 // before returns a command that saves a changed answer, then the offer.

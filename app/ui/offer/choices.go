@@ -92,8 +92,8 @@ func titleHint(kind marketplace.OfferKind) string {
 
 // refresh lays the page out again, if it is built.
 func (f *form) refresh() {
-	f.abroad.showFor(f.volunteer.chosen)
-	f.contactBox.Hidden = !f.contactLoaded || !f.volunteer.chosen.IsZero()
+	f.abroad.showFor(f.volunteer.isMe())
+	f.contactBox.Hidden = !f.contactLoaded || !f.volunteer.isMe()
 	if f.page != nil {
 		f.page.Refresh()
 	}

@@ -26,6 +26,7 @@ type form struct {
 	picked  []marketplace.OfferKind // in the order of choices
 
 	volunteer *volunteerChoice
+	newcomer  marketplace.ImportPerson // as last read
 	abroad    *backgroundChoice
 	kinds     []*xwidget.CheckBox
 	errands   *fyne.Container
@@ -61,7 +62,7 @@ func (s *screen) edit(d *marketplace.OfferDetail) {
 	s.form = f
 	f.build()
 	title, line, verb := "Offer help", "You can pause or close an offer at any time", "Save offer"
-	first := xwidget.VBox(look.Space8, f.volunteer.field, xwidget.NewText(xwidget.Strong, "Select every type of help that you would like to offer"), f.kindBoxes(), f.what)
+	first := xwidget.VBox(look.Space8, f.volunteer.field, f.volunteer.newFields, xwidget.NewText(xwidget.Strong, "Select every type of help that you would like to offer"), f.kindBoxes(), f.what)
 	if d != nil {
 		title, line, verb = "Edit “"+d.Title+"”", d.Facts.Kind.Label()+" · Your changes will not affect help that has "+
 			"already been agreed", "Save changes"
@@ -118,7 +119,7 @@ func (f *form) touch() { f.touched = true }
 func (f *form) build() {
 	now := f.s.desk.Now
 	f.abroad = newBackgroundChoice()
-	f.volunteer = newVolunteerChoice(f.s.route.GetID("volunteer"), func() {
+	f.volunteer = newVolunteerChoice(f.s.route.Get("volunteer"), func() {
 		f.touch()
 		f.refresh()
 	})
@@ -157,7 +158,8 @@ func (f *form) build() {
 	f.fLanguage = xwidget.NewField("Languages you speak (optional)", "", f.language)
 	f.fNote = xwidget.NewField("Other information (optional)", "All staff who use Settle can read this, so phone numbers and email addresses are removed. "+
 		"For a tour, event or errand, include where to meet. We will pass this on.", f.note)
-	f.summary = xwidget.NewErrorSummary(f.volunteer.field, f.fSeats, f.fCapacity, f.fTitle, f.fNote, f.contact.Email, f.fFrom, f.fUntil, f.fPlaces)
+	f.summary = xwidget.NewErrorSummary(f.volunteer.field, f.volunteer.fName, f.volunteer.contact.Phone, f.volunteer.contact.Email,
+		f.fSeats, f.fCapacity, f.fTitle, f.fNote, f.contact.Email, f.fFrom, f.fUntil, f.fPlaces)
 }
 
 // fill shows the stored values, or the defaults.
@@ -232,7 +234,11 @@ func (f *form) save() {
 	title, note := strings.TrimSpace(f.title.Text()), strings.TrimSpace(f.note.Text())
 	if f.was == nil {
 		made := f.abroad.before(f.offers(facts, title, note), s.desk.Me().Person)
-		s.desk.Try(made, choose(len(f.picked) > 1, "Thank you. The offers have been saved.", "Thank you. The offer has been saved."), f.showSaved, failed)
+		toast := choose(len(f.picked) > 1, "Thank you. The offers have been saved.", "Thank you. The offer has been saved.")
+		if f.awaitsCoordinator() {
+			toast += " A coordinator will get a task to add " + f.newcomer.Name + "."
+		}
+		s.desk.Try(made, toast, f.showSaved, failed)
 		return
 	}
 	if title == "" {
@@ -251,6 +257,7 @@ func (f *form) read() (marketplace.OfferFacts, bool) {
 		facts.Volunteer, facts.Org = f.was.Facts.Volunteer, f.was.Facts.Org
 	} else {
 		facts.Volunteer, facts.Org = f.volunteer.read()
+		f.newcomer = f.volunteer.newcomer(f.s.desk.Me().Org)
 	}
 	for i, c := range f.days {
 		if c.Checked {

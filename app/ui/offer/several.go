@@ -71,12 +71,16 @@ func (f *form) offers(shared marketplace.OfferFacts, title, note string) marketp
 	if change := f.contact.Change(); !f.contactBox.Hidden && change != (marketplace.SetContact{}) {
 		all = append(all, change)
 	}
+	var offers []marketplace.MakeOffer
 	for _, kind := range f.picked {
 		offer := marketplace.MakeOffer{Facts: f.factsFor(kind, shared), Note: note}
 		if titled, ok := f.titled(); ok && titled == kind {
 			offer.Title = title
 		}
-		all = append(all, offer)
+		all, offers = append(all, offer), append(offers, offer)
+	}
+	if f.volunteer.isNew {
+		return marketplace.AddVolunteer{Who: f.newcomer, Offers: offers}
 	}
 	if len(all) == 1 {
 		return all[0]
@@ -101,10 +105,18 @@ func (f *form) loadContact() {
 	})
 }
 
+func (f *form) awaitsCoordinator() bool {
+	return f.volunteer.isNew && !f.s.desk.Me().Roles.Has(marketplace.RoleCoordinator|marketplace.RoleRegistrar)
+}
+
 // showSaved leaves the form for the new offer, or for all of the volunteer's if there are several.
 func (f *form) showSaved(r marketplace.Receipt) {
 	s := f.s
 	s.form = nil
+	if f.awaitsCoordinator() || f.volunteer.isNew && len(f.picked) > 1 {
+		s.desk.Back()
+		return
+	}
 	if len(r.Began) == 0 || len(f.picked) > 1 {
 		_, to := ownpage.Back(s.desk.Me(), "", ui.To(ui.PageWelcome).Set("view", "mine"))
 		if !f.volunteer.chosen.IsZero() {

@@ -5,8 +5,12 @@ import (
 	"slices"
 	"strings"
 
+	"fyne.io/fyne/v2"
+
 	"settle.example/settle/app/internal/deskwork"
+	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
@@ -23,25 +27,54 @@ var _ memberSource = (interface {
 	marketplace.Queries
 })(nil)
 
-// volunteerChoice lets a lead choose a member who does not use Settle.
+// newVolunteer is the choice of someone who is not a member yet.
+const newVolunteer = "new"
+
+// volunteerChoice lets a lead choose someone who does not use Settle.
 type volunteerChoice struct {
 	chosen  marketplace.ID // zero is the user
 	members []marketplace.MemberRow
 	latest  ui.Latest
 	list    *xwidget.Select
 	field   *xwidget.Field
+
+	isNew     bool
+	name      *xwidget.TextField
+	fName     *xwidget.Field
+	contact   *listing.ContactFields
+	newFields *fyne.Container
 }
 
-func newVolunteerChoice(chosen marketplace.ID, changed func()) *volunteerChoice {
-	c := &volunteerChoice{chosen: chosen}
+func newVolunteerChoice(value string, changed func()) *volunteerChoice {
+	c := &volunteerChoice{contact: listing.NewContactFields("")}
+	c.name, c.fName = ui.NameField("")
+	c.contact.Email.Hint = ""
+	c.newFields = xwidget.Columns(3, 200, look.Space16, c.fName, c.contact.Phone, c.contact.Email)
+	c.set(value)
 	c.list = xwidget.NewSelect("Select a volunteer", []xwidget.Option{{Label: "Me"}}, func(o xwidget.Option) {
-		c.chosen, _ = marketplace.ParseID(o.Value) // zero for "Me"
+		c.set(o.Value)
 		changed()
 	})
-	c.field = xwidget.NewField("Who is offering this help?", "To add an offer for someone who does not use Settle, select "+
-		"their name. They must already be listed on the People page.", c.list)
-	c.field.Hidden = chosen.IsZero()
+	c.field = xwidget.NewField("Who is offering this help?", "You can add an offer for someone who does not use Settle.", c.list)
+	c.field.Hidden = c.isMe()
 	return c
+}
+
+func (c *volunteerChoice) set(value string) {
+	c.chosen, _ = marketplace.ParseID(value) // zero unless it is a member
+	c.isNew = value == newVolunteer
+	c.newFields.Hidden = !c.isNew
+}
+
+func (c *volunteerChoice) isMe() bool { return c.chosen.IsZero() && !c.isNew }
+
+// newcomer returns what was entered about a new volunteer, and sets an error on any field that is not ready.
+func (c *volunteerChoice) newcomer(org string) marketplace.ImportPerson {
+	who := c.contact.Of(c.name.Text(), org)
+	c.contact.Check()
+	c.fName.SetError(sentence(c.isNew && who.Name == "", "Enter their name"))
+	c.contact.Phone.SetError(sentence(c.isNew && who.Phone+who.Email == "", "Enter a phone number or an email address"))
+	return who
 }
 
 func (c *volunteerChoice) load(desk ui.Desk, data Data, loaded func()) {
@@ -55,13 +88,13 @@ func (c *volunteerChoice) load(desk ui.Desk, data Data, loaded func()) {
 		return membersToOfferFor(ctx, source, chosen)
 	}
 	deskwork.Load(desk, &c.latest, read, func(members []marketplace.MemberRow) {
-		options := []xwidget.Option{{Label: "Me"}}
+		options := []xwidget.Option{{Label: "Me"}, {Value: newVolunteer, Label: "A new volunteer"}}
 		for _, m := range members {
 			options = append(options, xwidget.Option{Value: m.Person.ID.String(), Label: m.Name, Note: m.Person.Org})
 		}
 		c.members = members
 		c.list.SetOptions(options)
-		c.list.SetValue(choose(c.chosen.IsZero(), "", c.chosen.String()))
+		c.list.SetValue(choose(c.chosen.IsZero(), choose(c.isNew, newVolunteer, ""), c.chosen.String()))
 		loaded()
 	})
 }

@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/storetest"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/markettest"
 )
@@ -34,8 +35,8 @@ func TestALeadOffersForAMemberWithoutSettle(t *testing.T) {
 	desk.Do = lead.Try
 	desk.Put(offer.New(desk, &members{Device: lead}, ui.To(ui.PageOffer)))
 	who := field[*xwidget.Select](t, desk.Page(), "Who is offering")
-	expect.Len(t, who.Options, 2)
-	who.OnChanged(who.Options[1])
+	expect.Len(t, who.Options, 3)
+	who.OnChanged(who.Options[2])
 	uitest.Lacks(t, desk.Page(), "I also moved to the UK from overseas")
 	tick(t, desk, "Exam practice")
 	uitest.Press(t, desk, "Save offer")
@@ -98,4 +99,27 @@ func TestOneBoxOffersEveryErrand(t *testing.T) {
 	uitest.Wants(t, desk.Page(), "Bank account")
 	uitest.Press(t, desk, "Save offer")
 	expect.Len(t, desk.Done[0].(m.Batch).Commands, 6)
+}
+
+func TestANewVolunteerIsAddedWithTheirOfferOrWaitsForACoordinator(t *testing.T) {
+	desk := uitest.New(t)
+	s := storetest.NewScheme(t, desk.Now())
+	save := func(by *storetest.Computer, name, email string) {
+		desk.Person, desk.Do = s.As(by)
+		desk.Put(offer.New(desk, by.Store, ui.To(ui.PageOffer).Set("volunteer", "new").Set("kind", "buddy")))
+		for label, text := range map[string]string{"Name": name, "Phone": "07700 900818", "Email": email} {
+			field[*xwidget.TextField](t, desk.Page(), label).SetText(text)
+		}
+		uitest.Press(t, desk, "Save offer")
+	}
+	save(s.Coordinator, "Liza Cruz", "")
+	uitest.Wants(t, desk.Page(), "Liza Cruz, Royal Surrey")
+	save(s.Coordinator, "Liza Cruz", "")
+	uitest.Wants(t, desk.Page(), "may already have a record")
+
+	save(s.Lead, "Mair Jones", "mair@example.org")
+	s.Do(s.Coordinator, m.AddAwaitedVolunteer{Email: "mair@example.org"})
+	offers, err := s.Lead.Offers(t.Context(), m.OfferFilter{})
+	expect.NoError(t, err)
+	expect.Len(t, offers, 2)
 }

@@ -15,6 +15,7 @@ import (
 	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
@@ -161,7 +162,7 @@ func (s *screen) askToInvite(r *marketplace.MemberRow, n copies.Notice) {
 }
 
 // add opens the form for a new person.
-func (m *members) add() { m.addAs(marketplace.InvitePerson{Roles: marketplace.RoleHost}) }
+func (m *members) add() { m.addAs(marketplace.InvitePerson{}) }
 
 // addAs is add with what is known of them filled in.
 func (m *members) addAs(known marketplace.InvitePerson) {
@@ -173,10 +174,16 @@ func (m *members) addAs(known marketplace.InvitePerson) {
 	v := m.s.newInvitation()
 	named, at, as := xwidget.NewField("Name", "", name), xwidget.NewField("Organisation", "", org), xwidget.NewField("Roles", "", held)
 	v.box = xwidget.WideBox(look.Space16)
-	how, notice := v.askHow(name, held)
+	contact := listing.NewContactFields("")
+	contact.Phone.Label, contact.Email.Label, contact.Email.Hint = "Phone (optional)", "Email (optional)", ""
+	reach := xwidget.Columns(2, 160, look.Space16, contact.Phone.WithKey("phone"), contact.Email.WithKey("email"))
+	how, notice := v.askHow(name, held, func(way string) {
+		leads := m.s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) // only they keep contact details
+		reach.Hidden = way != withoutOne || !leads || rolesIn(held)&^marketplace.ImportedRoles != 0
+	})
 	way := xwidget.NewField("How will they take part?", "", how)
 	left := xwidget.VBox(look.Space8, named.WithKey("name"), at.WithKey("org"), as.WithKey("roles"))
-	right := xwidget.VBox(look.Space16, way, notice, v.more, v.warning)
+	right := xwidget.VBox(look.Space16, way, reach, notice, v.more, v.warning)
 	f := ui.ActForm{
 		Title: "Add a person", Verb: "Add person", Cancel: "Cancel", Box: v.box, Fields: v.fields(),
 		Content: []fyne.CanvasObject{xwidget.Columns(2, 400, look.Space24, left, right)},
@@ -209,7 +216,12 @@ func (m *members) addAs(known marketplace.InvitePerson) {
 			return
 		}
 		if how.Value() == withoutOne {
-			m.s.desk.Try(c, "The person has been added. You can now select them from any list of people.", done, failed)
+			var add marketplace.Command = c
+			if who := contact.Of(c.Name, c.Org); !reach.Hidden && who.Phone+who.Email != "" {
+				who.Roles = c.Roles
+				add = who
+			}
+			m.s.desk.Try(add, "The person has been added. You can now select them from any list of people.", done, failed)
 			return
 		}
 		until, where, ok := v.read()
@@ -224,7 +236,7 @@ func (m *members) addAs(known marketplace.InvitePerson) {
 }
 
 // askHow returns the choice of a computer, with what it gives. Only a role that needs one has it preselected.
-func (v *invitation) askHow(name *xwidget.TextField, roles *xwidget.CheckGroup) (*xwidget.RadioGroup, fyne.CanvasObject) {
+func (v *invitation) askHow(name *xwidget.TextField, roles *xwidget.CheckGroup, changed func(way string)) (*xwidget.RadioGroup, fyne.CanvasObject) {
 	how := xwidget.NewRadioGroup([]xwidget.Option{
 		{Value: withComputer, Label: "In Settle, on their own computer", Note: "you will get an invitation to give them"},
 		{Value: withoutOne, Label: "By email or phone", Note: "a lead records their replies, and they get no copy of the records"},
@@ -239,6 +251,7 @@ func (v *invitation) askHow(name *xwidget.TextField, roles *xwidget.CheckGroup) 
 		notice.Set(xwidget.BannerInfo, n.Question, n.Text)
 		notice.Hidden = n.Question == "" || chosen == withoutOne
 		v.hide(chosen == withoutOne)
+		changed(chosen)
 		v.box.Refresh()
 	}
 	how.OnChanged = func(o xwidget.Option) {

@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/storetest"
 	"settle.example/settle/marketplace"
 )
 
@@ -244,4 +245,25 @@ func TestPeopleListsWhoHoldsACopy(t *testing.T) {
 	}
 	d, _ = open(t, f, route)
 	uitest.Wants(t, d.Page(), "Farah Khan", "1 unused invitation")
+}
+
+func TestSomeoneWithoutAComputerIsAddedWithTheirNumber(t *testing.T) {
+	d, _ := open(t, market(), ui.To(ui.PagePeople))
+	s := storetest.NewScheme(t, d.Now())
+	_, d.Do = s.As(s.Coordinator)
+	uitest.Press(t, d, "Add a person")
+	roles := at[*xwidget.CheckGroup](t, d, "Roles")
+	expect.Len(t, roles.Values(), 0)
+	roles.SetValues("volunteer")
+	at[*xwidget.TextField](t, d, "Name").SetText("Liza Cruz")
+	at[*xwidget.RadioGroup](t, d, "How will they take part?").OnChanged(xwidget.Option{Value: "none"})
+	at[*xwidget.TextField](t, d, "Phone (optional)").SetText("07700 900818")
+	say(d)
+	contacts, err := s.Coordinator.Contacts(t.Context())
+	expect.NoError(t, err)
+	var numbers string
+	for _, c := range contacts {
+		numbers += c.Phone
+	}
+	expect.Equal(t, numbers, "07700 900818")
 }

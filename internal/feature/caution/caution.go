@@ -12,6 +12,7 @@ import (
 
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/feature/giveaway"
+	"settle.example/settle/internal/feature/namedhelp"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
@@ -72,8 +73,12 @@ func ruleFor(command marketplace.Command) rule {
 		}
 	case marketplace.CorrectBooking:
 		return func(c *checker, drafts []marketplace.Draft) error { return c.correcting(command, drafts) }
-	case marketplace.ChangeArrival, marketplace.EditPersonal:
+	case marketplace.ChangeArrival, marketplace.EditPersonal, namedhelp.Note:
 		return (*checker).editingGuest
+	case namedhelp.Add:
+		return func(c *checker, _ []marketplace.Draft) error { return c.takingOn(command.Guest, command.Kind) }
+	case namedhelp.Match:
+		return func(c *checker, _ []marketplace.Draft) error { return c.takingOn(command.Guest, command.Kind) }
 	case marketplace.AnswerChange:
 		return func(c *checker, _ []marketplace.Draft) error { return c.answering(command) }
 	case marketplace.TakeKeeper, marketplace.TakeOffer, marketplace.RenameMember, marketplace.ChangeRoom:
@@ -86,7 +91,7 @@ func ruleFor(command marketplace.Command) rule {
 		return ruleFor(command.Listing())
 	case giveaway.Remove:
 		return (*checker).redacting
-	case marketplace.MakeOffer, marketplace.ChangeOffer:
+	case marketplace.MakeOffer, marketplace.ChangeOffer, marketplace.AddVolunteer:
 		return (*checker).offering
 	case marketplace.AddAwaitedHost:
 		return func(c *checker, _ []marketplace.Draft) error { return c.admitting(nil, command.Room) }

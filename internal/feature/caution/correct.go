@@ -57,5 +57,5 @@ func (c *checker) editingGuest(drafts []marketplace.Draft) error {
 	is := drafts[0].Private.Seal[0].Fields
 	was, err := guest.Opened(c.Opened)
 	c.add(Read, guest.PackWarning(was[marketplace.FieldEmail], is[marketplace.FieldEmail], c.today()))
-	return err
+	return errors.Join(err, c.naming(marketplace.PersonalOf(was), marketplace.PersonalOf(is)))
 }

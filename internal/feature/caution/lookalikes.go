@@ -1,6 +1,7 @@
 package caution
 
 import (
+	"settle.example/settle/internal/feature/namedhelp"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
 )
@@ -10,4 +11,40 @@ func (c *checker) admitting(people []marketplace.ID, rooms ...marketplace.ID) er
 	found, err := safety.CheckLookalikes(c, people, rooms)
 	c.add(CheckFirst, found.Alike...)
 	return err
+}
+
+// naming warns of a newly named driver, buddy or mentor who may be someone who is stopped.
+func (c *checker) naming(was, is marketplace.Personal) error {
+	before := namedIn(was)
+	for i, who := range namedIn(is) {
+		if who.name == "" || who == before[i] {
+			continue
+		}
+		alike, err := safety.Guards{}.Resembles(c, who.name, who.phone)
+		if err != nil {
+			return err
+		}
+		for _, sentence := range alike {
+			c.add(CheckFirst, sentence+" Settle will treat them as unavailable unless they are added and approved.")
+		}
+	}
+	return nil
+}
+
+type nameAndNumber struct{ name, phone string }
+
+func namedIn(p marketplace.Personal) []nameAndNumber {
+	driver, phone := p.Meeter()
+	return []nameAndNumber{{driver, phone}, {p.Buddy, p.BuddyPhone}, {p.Mentor, p.MentorPhone}}
+}
+
+// takingOn warns whoever adds or matches a named helper.
+func (c *checker) takingOn(guest marketplace.ID, kind marketplace.OfferKind) error {
+	h, err := namedhelp.One(c, guest, kind)
+	if err != nil || h.Member.IsZero() {
+		c.add(CheckFirst, h.Alike...)
+		return err
+	}
+	c.add(Read, h.Clearance.Warning())
+	return c.warnAbout([]marketplace.ID{guest, h.Member})
 }

@@ -136,6 +136,9 @@ func changedDetails(was, is map[marketplace.Field]string) []string {
 	if old.MeeterWords() != now.MeeterWords() {
 		names = append(names, "details of who will meet them")
 	}
+	if old.Buddy+old.BuddyPhone+old.Mentor+old.MentorPhone != now.Buddy+now.BuddyPhone+now.Mentor+now.MentorPhone {
+		names = append(names, "named buddy or mentor")
+	}
 	if old.Wish != now.Wish || old.WomensRoom != now.WomensRoom {
 		names = append(names, "preferences for a room or volunteer")
 	}

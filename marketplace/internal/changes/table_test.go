@@ -279,7 +279,8 @@ var expiries = []row{
 var noRow = map[string]string{
 	"it adds something that no arrangement relies on yet": `marketplace.RecordArrival marketplace.RecordColleague
 		marketplace.AddHome marketplace.ListRoom marketplace.MakeOffer marketplace.InvitePerson marketplace.AddAwaitedHost
-		marketplace.AddAwaitedVolunteer roomoffer.Offer roomoffer.Send listroom.newRoom listroom.addHost reply.SupportRequest`,
+		marketplace.AddAwaitedVolunteer roomoffer.Offer roomoffer.Send listroom.newRoom listroom.addHost reply.SupportRequest
+		marketplace.AddVolunteer namedhelp.Note namedhelp.Add`,
 	"it acts on a booking itself, which TestBusyWeeks covers": `marketplace.RequestBooking marketplace.AcceptBooking
 		marketplace.ConfirmBooking marketplace.DraftBooking marketplace.CallHosts marketplace.StopCalls marketplace.AdvanceCalls
 		marketplace.WithdrawBooking marketplace.DeclineBooking marketplace.ReleaseBooking marketplace.CancelBooking
@@ -288,7 +289,7 @@ var noRow = map[string]string{
 		marketplace.RemoveGuest marketplace.RestoreGuest marketplace.AddGuest marketplace.KeepRoom marketplace.CountAdults
 		marketplace.AcceptExpired marketplace.BookOwnRoom marketplace.CorrectBooking payment.Set safety.RecordChoice
 		movedin.Stayed movedin.Never marketplace.BookByPhone marketplace.BookCurrentStay marketplace.MisfileRightToRent`,
-	"it acts on a match itself, which TestBusyWeeks covers": `marketplace.AskVolunteer marketplace.AcceptPairing
+	"it acts on a match itself, which TestBusyWeeks covers": `namedhelp.Match marketplace.AskVolunteer marketplace.AcceptPairing
 		marketplace.AnswerPairing marketplace.TakeBackPairing marketplace.FinishPairing marketplace.ReopenPairing
 		marketplace.StillGo marketplace.KeepVolunteer marketplace.GivePhone match.AskInTurn match.StopSearch match.Advance waiting.Replace
 		matching.afterMatch`,

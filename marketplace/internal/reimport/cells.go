@@ -20,6 +20,7 @@ var labels = map[string]string{
 	"Capacity": "number of people", "From": "first day", "Until": "last day",
 	"Taxi": "taxi firm", "TaxiPhone": "taxi phone number", "Wish": "wish about a volunteer", "LastDay": "last day",
 	"MetBy": "name for the pickup", "MetByPhone": "phone number for the pickup",
+	"BuddyPhone": "buddy’s phone number", "MentorPhone": "mentor’s phone number",
 	"TaxiFare": "payer of the taxi", "WomensRoom": "answer about rooms for women", "Residents": "household",
 }
 

@@ -6,6 +6,7 @@ import (
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/feature/movedin"
+	"settle.example/settle/internal/feature/namedhelp"
 	"settle.example/settle/internal/feature/older"
 	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/marketplace"
@@ -44,6 +45,7 @@ type Rows struct {
 	Unready      []UnreadyRoom
 	WrongClaims  []WrongClaim
 	AwaitedHosts []AwaitedHost
+	Named        []namedhelp.Helper
 	AwaitedHelp  []marketplace.AwaitedVolunteer
 	Pledges      []marketplace.Pledge
 

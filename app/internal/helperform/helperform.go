@@ -1,0 +1,45 @@
+// Package helperform asks for the name and number of a buddy or mentor who has already agreed to help.
+package helperform
+
+import (
+	"strings"
+
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/namedhelp"
+	"settle.example/settle/marketplace"
+)
+
+// Label is the dialog's title, and the button that opens it.
+const Label = "Name a buddy or mentor"
+
+// Show opens the dialog with what the note already has. saved may be nil.
+func Show(desk ui.Desk, note namedhelp.Note, saved func(marketplace.Receipt)) {
+	kind := xwidget.NewRadioGroup([]xwidget.Option{
+		{Value: marketplace.OfferBuddy.String(), Label: "Buddy"}, {Value: marketplace.OfferMentor.String(), Label: "Mentor"},
+	}, nil)
+	kind.SetValue(note.Kind.String())
+	name, phone := xwidget.NewTextField(""), xwidget.NewTextField("")
+	name.MaxLength, phone.MaxLength = marketplace.MaxName, marketplace.MaxName
+	name.SetText(note.Name)
+	phone.SetText(note.Phone)
+	askName, askPhone := xwidget.NewField("Full name", "", name), xwidget.NewField("Phone", "", phone).WithKey("helper_phone")
+	fields := []*xwidget.Field{askName, askPhone}
+	if note.Name == "" {
+		fields = append(fields, xwidget.NewField("How will they help?", "", kind))
+	}
+	ui.ActForm{
+		Title: Label, Verb: "Save", Cancel: "Cancel", Toast: "The name has been saved.", Fields: fields, Done: saved,
+		Body: "They will not be in the pack, or get the guest’s details, until they are added and approved.",
+		Command: func() marketplace.Command {
+			note.Kind, _ = marketplace.ParseOfferKind(kind.Value()) // the values are kinds
+			if note.Name = strings.TrimSpace(name.Text()); note.Name == "" {
+				askName.SetError("Enter their name")
+			}
+			if note.Phone = strings.TrimSpace(phone.Text()); note.Phone == "" {
+				askPhone.SetError("Enter their phone number")
+			}
+			return note
+		},
+	}.Show(desk)
+}

@@ -1,0 +1,121 @@
+package helperform_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/arrival"
+	"settle.example/settle/app/ui/matching"
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/namedhelp"
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/storetest"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/safety"
+)
+
+type scheme struct {
+	*storetest.Scheme
+	desk  *uitest.Desk
+	guest m.ID
+}
+
+func newScheme(t *testing.T) *scheme {
+	d := uitest.New(t)
+	s := &scheme{Scheme: storetest.NewScheme(t, d.Now()), desk: d}
+	policy := safety.UsualPolicy()
+	policy.Required = true
+	s.Do(s.Coordinator, policy)
+	s.guest = s.record("Maria")
+	d.Person, d.Do = s.As(s.Lead)
+	d.SayYes = true
+	return s
+}
+
+func (s *scheme) record(name string) m.ID {
+	facts := m.ArrivalFacts{Group: "nurse", At: m.InstantOf(s.Now.AddDate(0, 0, 40)), Airport: "LHR", Nights: 28}
+	return s.Do(s.Lead, m.RecordArrival{Facts: facts, Personal: m.Personal{Given: name, Family: "Example"}}).Began[0]
+}
+
+func (s *scheme) showGuest() {
+	s.desk.Put(arrival.New(s.desk, s.Lead.Store, ui.ToID(ui.PageArrival, s.guest)))
+}
+
+func (s *scheme) tasks(c *storetest.Computer) []m.Task {
+	agenda, err := c.Today(s.T.Context())
+	expect.NoError(s.T, err)
+	return agenda.Tasks
+}
+
+func (s *scheme) task(c *storetest.Computer, title string) *m.Task {
+	s.T.Helper()
+	all := s.tasks(c)
+	i := slices.IndexFunc(all, func(t m.Task) bool { return t.Title == title })
+	if i < 0 {
+		s.T.Fatalf("there is no task %q in %v", title, all)
+	}
+	return &all[i]
+}
+
+func TestANamedBuddyIsAddedApprovedAndMatched(t *testing.T) {
+	s := newScheme(t)
+	d := s.desk
+	d.Put(matching.New(d, s.Lead.Store, ui.FindVolunteer(match.Need{Arrival: s.guest, Kind: m.OfferBuddy})))
+	uitest.Lacks(t, d.Page(), "View all offers")
+	uitest.Press(t, d, "Name a buddy")
+	form := d.Dialogs[0]
+	form.Verbs[1].Do()
+	uitest.Wants(t, form.Content, "Enter their name", "Enter their phone number")
+	fields := uitest.All[*xwidget.TextField](form.Content)
+	fields[0].SetText("Liza Cruz")
+	fields[1].SetText("07700 900818")
+	form.Verbs[1].Do()
+
+	s.showGuest()
+	uitest.Wants(t, d.Page(), "Liza Cruz, 07700 900818", "waiting for a coordinator")
+	s.task(s.Lead, "Liza Cruz is waiting for a coordinator to add them as a volunteer")
+	s.Do(s.Coordinator, s.task(s.Coordinator, "Add Liza Cruz as a volunteer").Ways()[0].Do)
+	_, err := d.Do(namedhelp.Match{Guest: s.guest, Kind: m.OfferBuddy})
+	expect.Equal(t, m.CodeOf(err), m.Refused)
+
+	for _, next := range []string{"Record checks", "Confirm buddy"} {
+		s.showGuest()
+		uitest.Press(t, d, next)
+	}
+	expect.Len(t, d.Failed, 0)
+	guest, err := s.Lead.ArrivalDetail(t.Context(), s.guest)
+	expect.NoError(t, err)
+	expect.Len(t, guest.Pairings, 1)
+	p := guest.Pairings[0]
+	expect.Equal(t, []any{p.Volunteer, p.VolunteerPhone, p.State, guest.Personal.Buddy}, []any{"Liza Cruz", "07700 900818", m.PairingAccepted, ""})
+}
+
+func TestOnlyThoseWhoMayKnowOfAStopHearThatAHelperIsDoubtful(t *testing.T) {
+	s := newScheme(t)
+	gary := s.Invite(s.Coordinator, m.InvitePerson{Name: "Gary Webb", Org: "RXX", Roles: m.RoleLead | m.RoleVolunteer})
+	other := s.Invite(s.Coordinator, m.InvitePerson{Name: "Olive Other", Org: "RTP", Roles: m.RoleLead})
+	s.Do(s.Lead, namedhelp.Note{Guest: s.guest, Kind: m.OfferMentor, Name: "Mr Gary Webb", Phone: "07700 900555"})
+	s.Do(s.Coordinator, safety.StopPlacements{Subject: gary.Person})
+
+	s.task(s.Lead, "Mr Gary Webb may not be available")
+	s.showGuest()
+	uitest.Wants(t, s.desk.Page(), "Mr Gary Webb may not be available")
+	uitest.Lacks(t, s.desk.Page(), "stopped", "Add volunteer")
+	expect.Equal(t, strings.Contains(fmt.Sprint(s.tasks(gary)), "may not be available"), false)
+	expect.Equal(t, strings.Contains(fmt.Sprint(s.tasks(other)), "Mr Gary"), false)
+}
+
+func TestNamedHelpersFollowAMerge(t *testing.T) {
+	s := newScheme(t)
+	twin := s.record("Maria")
+	s.Do(s.Lead, namedhelp.Note{Guest: twin, Kind: m.OfferBuddy, Name: "Liza Cruz", Phone: "07700 900818"})
+	s.Do(s.Lead, namedhelp.Note{Guest: s.guest, Kind: m.OfferMentor, Name: "Mona Reed", Phone: "07700 900222"})
+	s.Do(s.Lead, m.SamePerson{Arrival: s.guest, Other: twin})
+	expect.Contains(t, s.task(s.Coordinator, "Add Liza Cruz as a volunteer").Detail, "07700 900818")
+	expect.Contains(t, s.task(s.Coordinator, "Add Mona Reed as a volunteer").Detail, "07700 900222")
+}

@@ -239,6 +239,8 @@ func (f *RoomFacts) safetyIn(fields map[Field]string) RoomSafety {
 	}
 	met := f.Guards&SafetyDated != 0 && !s.SmokeAlarm.IsZero()
 	s.NoGas, s.NoBurner = met && s.Gas.IsZero(), met && s.COAlarm.IsZero()
+	s.NoGas = s.NoGas || fields[FieldGasSafety] == nothingToCheck
+	s.NoBurner = s.NoBurner || fields[FieldCOAlarm] == nothingToCheck
 	return s
 }
 

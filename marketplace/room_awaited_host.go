@@ -106,7 +106,7 @@ func (c AddAwaitedHost) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	var published []Draft
-	if r.WaitsForHost() && r.State == RoomDraft && len(replaced) == 0 && r.checkPublishable(v.System(), DateOf(v.Now())) == nil {
+	if r.WaitsForHost() && r.State == RoomDraft && !r.Facts.Lacks().Address && len(replaced) == 0 && r.checkPublishable(v.System(), DateOf(v.Now())) == nil {
 		published = []Draft{{Subject: r.ID, Fact: &RoomMoved{To: RoomLive}}}
 	}
 	return slices.Concat(b.drafts, cleared, firstOwnerDrafts(v, r.ID, r.Facts.Home, person), replaced, published), nil

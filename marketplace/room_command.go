@@ -64,7 +64,7 @@ func (c ListRoom) Decide(v View) ([]Draft, error) {
 	if err := cmp.Or(err, CheckNumbers("phone", c.Contact.Phone, "")); err != nil {
 		return nil, err
 	}
-	safety, err := c.Safety.fields(today)
+	safety, err := c.Safety.fields(report, today)
 	if err != nil {
 		return nil, err
 	}
@@ -252,7 +252,7 @@ func (c ChangeRoom) change(v View, r *Room, standing map[Field]string) ([]Draft,
 		}
 	}
 	if c.Safety != nil {
-		if safety, err = c.Safety.fields(today); err != nil {
+		if safety, err = c.Safety.fields(facts.NeedsElectricalReport(declared.Premises), today); err != nil {
 			return nil, err
 		}
 		blank(safety, FieldVouchedBy, FieldGasSafety, FieldSmokeAlarm, FieldCOAlarm, FieldElectrical)

@@ -165,23 +165,35 @@ func (s RoomSafety) CheckAge(report bool, today Date) error {
 	return nil
 }
 
-func (s RoomSafety) fields(today Date) (map[Field]string, error) {
+// nothingToCheck keeps the answer that a home has no gas or burner, until its complete dates imply that.
+const nothingToCheck = "not needed"
+
+// HasDatesButElectrical reports whether a room's opened fields answer every other check.
+func HasDatesButElectrical(fields map[Field]string) bool {
+	return fields[FieldSmokeAlarm] != "" && fields[FieldGasSafety] != "" && fields[FieldCOAlarm] != ""
+}
+
+func (s RoomSafety) fields(report bool, today Date) (map[Field]string, error) {
 	fields, err := tidyAll(fieldText{"name of who vouches", s.VouchedBy, MaxName, FieldVouchedBy})
 	if err != nil {
 		return nil, err
 	}
 	for _, item := range []struct {
-		name  string
-		date  Date
-		field Field
+		name     string
+		date     Date
+		field    Field
+		needless bool
 	}{
-		{"gas check", s.Gas, FieldGasSafety},
-		{"smoke alarm test", s.SmokeAlarm, FieldSmokeAlarm},
-		{"carbon monoxide alarm test", s.COAlarm, FieldCOAlarm},
-		{"electrical check", s.Electrical, FieldElectrical},
+		{"gas check", s.Gas, FieldGasSafety, s.NoGas},
+		{"smoke alarm test", s.SmokeAlarm, FieldSmokeAlarm, false},
+		{"carbon monoxide alarm test", s.COAlarm, FieldCOAlarm, !s.NeedsCOAlarm()},
+		{"electrical check", s.Electrical, FieldElectrical, false},
 	} {
 		switch {
 		case item.date.IsZero():
+			if item.needless && s.guards(report)&SafetyDated == 0 {
+				fields[item.field] = nothingToCheck
+			}
 			continue
 		case !item.date.Valid() || item.date > today:
 			return nil, Errorf(Invalid, "The date of the %s (%s) is not valid. Enter the date it was last done. "+

@@ -16,9 +16,10 @@ func TestADraftIsNotCalledAvailableNow(t *testing.T) {
 
 func TestAnIncompleteListingNamesOnlyWhatIsMissing(t *testing.T) {
 	room := marketplace.Room{Owner: marketplace.ID{1}, Facts: marketplace.RoomFacts{Guards: marketplace.AllGuards}}
-	expect.Equal(t, roomoffer.Missing(&room), "")
+	const undeclared = "These details are missing: type of home; permission to let."
+	expect.Equal(t, roomoffer.Missing(&room), undeclared)
 	room.Facts.Guards &^= marketplace.Vouched
-	expect.Equal(t, roomoffer.Missing(&room), "These details are missing: permission to let.")
+	expect.Equal(t, roomoffer.Missing(&room), undeclared)
 }
 
 func TestAHolidayIsNotTheEndOfAnOffer(t *testing.T) {

@@ -133,9 +133,16 @@ func (c Checklist) Reminder() string {
 
 // Missing says what keeps a listing incomplete. It is empty if nothing does.
 func Missing(r *marketplace.Room) string {
-	parts := r.Facts.Guards.Missing()
-	if r.Facts.Guards&marketplace.Vouched == 0 && !NeedsColleague(r) { // the trust vouches once it has this answer
-		parts = append((r.Facts.Guards | marketplace.Vouched).Missing(), "Permission to let")
+	guards, declared := r.Facts.Guards, r.Declared()
+	if !NeedsColleague(r) { // the trust vouches once it has the type of home and the permission
+		guards |= marketplace.Vouched
+	}
+	parts := guards.Missing()
+	if declared.Premises == marketplace.PremisesUnknown {
+		parts = append(parts, "Type of home")
+	}
+	if r.Facts.Supply == marketplace.SupplyHome && !declared.Consents {
+		parts = append(parts, "Permission to let")
 	}
 	if len(parts) == 0 {
 		return ""

@@ -7,6 +7,7 @@ import (
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/roomoffer"
 )
 
 const (
@@ -27,13 +28,27 @@ func (r *reader) findUnreadyRooms() {
 			r.add(t, func() text { return r.unreadyText(u, "address", marketplace.AddressWay(u.Room)) })
 		}
 		if u.SafetyDates {
-			r.add(task{kind: taskDateSafety, about: u.Room}, func() text {
-				way := (&marketplace.Room{ID: u.Room}).NewCheckWay()
-				way.Label = "Enter dates"
-				return r.unreadyText(u, "safety check dates", way)
-			})
+			r.add(task{kind: taskDateSafety, about: u.Room}, func() text { return r.undatedText(u) })
 		}
 	}
+}
+
+// undatedText names the electrical check if it is the only date that is missing, and lists the room's other open questions.
+func (r *reader) undatedText(u taskrows.UnreadyRoom) text {
+	way := (&marketplace.Room{ID: u.Room}).NewCheckWay()
+	way.Label = "Enter dates"
+	room, err := r.View().Room(u.Room)
+	if err != nil || !room.MayChange(r.sys, r.me, r.today) {
+		return r.unreadyText(u, "safety check dates", way)
+	}
+	missing, rest := "safety check dates", *room
+	rest.Facts.Guards |= marketplace.SafetyDated // the title says so
+	if fields, err := room.Opened(r.View().Opened); err == nil && marketplace.HasDatesButElectrical(fields) {
+		missing = "electrical check date"
+	}
+	t := r.unreadyText(u, missing, way)
+	t.also = roomoffer.Missing(&rest)
+	return t
 }
 
 func (r *reader) unreadyText(u taskrows.UnreadyRoom, missing string, way marketplace.Way) text {

@@ -101,6 +101,9 @@ func (r *reader) findRentsToAgree() {
 		}
 		r.add(task{kind: taskAgreeRent, about: row.Room}, func() text {
 			host := cmp.Or(row.HostName, row.ListedHost, "the host")
+			if !row.Pending && row.Lacks.SafetyDates { // a lead noted it from a phone call
+				return text{title: "Finish the listing for the room that " + host + " has offered", detail: "The room cannot be booked yet."}
+			}
 			if row.Week > 0 { // it was saved with the draft, or by an earlier version
 				return text{title: "Publish the room that " + host + " has offered", detail: "The rent is " + row.Week.Week() + "."}
 			}

@@ -192,6 +192,9 @@ func (a *answers) lawFacts() *marketplace.RoomFacts {
 
 func (a *answers) needsReport() bool { return a.lawFacts().NeedsElectricalReport(a.Declared.Premises) }
 
+// isBookable reports whether a room in a home has what a guest must know.
+func (a *answers) isBookable() bool { return a.Address != "" && a.Week > 0 && a.Adults > 0 }
+
 func (a *answers) lacksDates() bool {
 	return a.Smoke.IsZero() || !a.NoGas && a.Gas.IsZero() || !a.NoBurner && a.CO.IsZero() || a.needsReport() && a.Wiring.IsZero()
 }

@@ -106,7 +106,7 @@ func TestAMissingGasCheckWaitsWithoutLosingTheOtherAnswers(t *testing.T) {
 	data.w.Founder.Do(requireApproval())
 	d.Put(listroom.New(d, data, ui.To(ui.PageListRoom)))
 	room := sendOffer(t, d)
-	uitest.Lacks(t, d.Page(), "Who at work", "Last electrical")
+	uitest.Lacks(t, d.Page(), "Who at work")
 	fillSafety(t, d)
 	fill(t, d, "Type of home", "annexe")
 	fill(t, d, "Shared space", "not_shared")
@@ -116,7 +116,7 @@ func TestAMissingGasCheckWaitsWithoutLosingTheOtherAnswers(t *testing.T) {
 	uitest.Wants(t, d.Page(), "was more than a year ago", "may be an assured tenant")
 	fill(t, d, "Last gas check", "")
 	uitest.Press(t, d, "Save for later")
-	expect.Contains(t, d.Toasts[len(d.Toasts)-1], "still needs safety check dates")
+	expect.Contains(t, d.Toasts[len(d.Toasts)-1], "dates are still missing")
 
 	d.Put(listroom.New(d, data, ui.ToID(ui.PageListRoom, room)))
 	fill(t, d, "Last gas check", "2 November 2026")

@@ -55,7 +55,7 @@ func newSafetyStep(s *screen) *safetyStep {
 	}
 	f.fGas = xwidget.NewField("Last gas check", "By a Gas Safe registered engineer, in the last 12 months.", f.gas)
 	f.fCO = xwidget.NewField("Last carbon monoxide alarm test", "Each room with a boiler or fire needs an alarm.", f.co)
-	f.fWiring = xwidget.NewField("Last electrical check", "Enter the date on the electrician’s report.", f.wiring)
+	f.fWiring = xwidget.NewField("Last electrical check", "", f.wiring)
 	f.fFurnished, f.fConsents = xwidget.NewField("Room is furnished", "", f.furnished), xwidget.NewField("Permission to let", "", f.consents)
 	f.fVouched = xwidget.NewField("Who at work can confirm the host’s identity?", "For example, a line manager. Guests cannot see this name.", f.vouched)
 	return f
@@ -107,12 +107,19 @@ func (f *safetyStep) asksColleague(a *answers) bool {
 	return f.s.room == nil && !a.Managed || f.s.room != nil && f.s.room.Owner.IsZero()
 }
 
+// trustVouches waits for the type of home and the permission, so that a listing stays incomplete until it has them.
+func (f *safetyStep) trustVouches(a *answers) bool {
+	declared := a.Declared.Consents && a.Declared.Premises != marketplace.PremisesUnknown
+	vouched := f.s.room != nil && f.s.room.Facts.Guards&marketplace.Vouched != 0
+	return a.Supply == marketplace.SupplyHome && !f.asksColleague(a) && (declared || vouched || a.inOwnHome() && f.s.room == nil)
+}
+
 func (f *safetyStep) read(a *answers) {
 	f.premises.read(a)
-	if a.VouchedBy = strings.TrimSpace(f.vouched.Text()); a.Supply == marketplace.SupplyHome && !f.asksColleague(a) {
+	a.NoGas, a.NoBurner, a.Furnished, a.Declared.Consents = f.noGas.Checked, f.noBurner.Checked, f.furnished.Checked, f.consents.Checked
+	if a.VouchedBy = strings.TrimSpace(f.vouched.Text()); f.trustVouches(a) {
 		a.VouchedBy = cmp.Or(a.VouchedBy, marketplace.VouchedByTrust)
 	}
-	a.NoGas, a.NoBurner, a.Furnished, a.Declared.Consents = f.noGas.Checked, f.noBurner.Checked, f.furnished.Checked, f.consents.Checked
 	a.Gas, a.Smoke, a.CO, a.Wiring = ui.DateIn(f.gas), ui.DateIn(f.smoke), ui.DateIn(f.co), ui.DateIn(f.wiring)
 	if a.NoGas {
 		a.Gas = 0
@@ -128,7 +135,10 @@ func (f *safetyStep) arrange(a *answers) {
 	f.fVouched.Label = "Who at work can confirm " + a.whose() + " identity?"
 	f.fVouched.Hidden = !f.asksColleague(a)
 	f.fGas.Hidden, f.fCO.Hidden, f.fConsents.Hidden = a.NoGas, a.NoBurner, !inHome
-	f.fWiring.Hidden = a.Wiring.IsZero() && (!a.needsReport() || inHome && a.Shared == marketplace.SharedUnknown)
+	f.fWiring.Hidden = a.Wiring.IsZero() && !a.needsReport()
+	if f.fWiring.Hint = "Enter the date on the electrician’s report."; inHome && a.Shared == marketplace.SharedUnknown {
+		f.fWiring.Hint = "This is not usually needed if the guest shares living space."
+	}
 	_, titles := f.otherRooms(a)
 	f.share.Label, f.share.Hidden = "Also use these dates for "+listing.And(titles)+", at the same address", len(titles) == 0
 	f.share.Refresh()
@@ -150,12 +160,9 @@ func (f *safetyStep) otherRooms(a *answers) (changes []marketplace.Command, titl
 
 func (f *safetyStep) check(a *answers, how validation) {
 	edited := a.safety() != f.s.was.safety()
-	// A room that leads list is live already, and would stop being "incomplete" without the answers that the law needs.
-	isListed := f.s.room == nil && !a.inOwnHome() || f.s.room != nil && f.s.room.Facts.Pending
-	dating := isListed && edited && !a.Smoke.IsZero()
-	f.premises.check(how == forLive || dating)
+	f.premises.check(how == forLive)
 	setError(f.fFurnished, how == forLive && !a.Furnished, "Confirm that the room is furnished.")
-	setError(f.fConsents, (how == forLive || dating && a.Furnished) && !a.Declared.Consents, "Confirm the permission to let the room.")
+	setError(f.fConsents, how == forLive && !a.Declared.Consents, "Confirm the permission to let the room.")
 	needed := how == forLive
 	if f.isUnreadable() {
 		needed = edited

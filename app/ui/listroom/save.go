@@ -22,7 +22,7 @@ func (s *screen) nameButtons() {
 	case s.awaitsHost(&s.a):
 		main = "Save host and room"
 	case s.room == nil && s.addsHost():
-		main = "Add host and room"
+		main, other = "Add host and room", "Save as a draft"
 	case s.room == nil:
 		main, other = "Add room", "Save as a draft"
 	case s.publishes():
@@ -64,6 +64,9 @@ func (s *screen) saveThen(live bool, nextForm ui.Route) {
 	}
 	s.nextForm = nextForm
 	s.arrange()
+	if s.awaitsHost(&s.a) && !s.a.isBookable() { // it is a draft either way, and now stays one when its host is added
+		live = false
+	}
 	how := forDraft
 	if s.room == nil && (live || s.a.inOwnHome()) {
 		how = forOffer
@@ -190,7 +193,7 @@ func (s *screen) change(all []marketplace.Command, a answers, live bool) {
 	if len(all) == 1 {
 		toast = "“" + a.Title + "” has been saved."
 		if s.room.Facts.Lacks().SafetyDates && a.lacksDates() {
-			toast += " It still needs safety check dates."
+			toast += " Some safety check dates are still missing."
 		}
 		if live {
 			toast = s.desk.Sharing().WithDelay("The listing for “" + a.Title + "” is live. Recruitment leads can now request the room.")

@@ -142,10 +142,6 @@ func (s *screen) askedField() *xwidget.Field {
 		return s.steps[i].named(name)
 	case i != stepSafety:
 		return nil
-	case s.a.Smoke.IsZero() && s.a.Declared.Premises == marketplace.PremisesUnknown: // the dates cannot be saved without it
-		return s.steps[i].named("premises")
-	case s.a.Smoke.IsZero() && s.a.Shared == marketplace.SharedUnknown && !s.steps[i].named("shared").Hidden:
-		return s.steps[i].named("shared")
 	case s.a.Smoke.IsZero():
 		return s.steps[i].named("smoke alarm test")
 	}

@@ -1,6 +1,7 @@
 package myrooms
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -122,8 +123,8 @@ func (s *hosting) whereAndWhose(r marketplace.RoomRow) string {
 	if town, ok := s.desk.Reference().OutcodeTown(r.Outcode); ok {
 		where += ", " + town
 	}
-	if r.Host.IsZero() && r.HostName != "" {
-		where += " · " + r.HostName
+	if host := cmp.Or(r.HostName, r.ListedHost); r.Host.IsZero() && host != "" {
+		where += " · " + host
 	}
 	return where
 }

@@ -78,7 +78,7 @@ var columns = []xwidget.Column[marketplace.RoomRow]{
 		if r.Supply != marketplace.SupplyHome {
 			return r.Supply.Label()
 		}
-		return cmp.Or(r.HostName, "No host added")
+		return cmp.Or(r.HostName, r.ListedHost, "No host added")
 	}},
 	{Title: "Weekly rent", Width: 120, Right: true, HideBelow: 700, Text: func(r marketplace.RoomRow) string { return r.Week.String() }},
 	{Title: "Status", Width: 140, Cell: func(r marketplace.RoomRow) xwidget.Cell {

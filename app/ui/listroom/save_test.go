@@ -1,0 +1,97 @@
+package listroom_test
+
+import (
+	"fmt"
+	"testing"
+
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/listroom"
+	"settle.example/settle/app/ui/myrooms"
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/storetest"
+	m "settle.example/settle/marketplace"
+)
+
+// phonedOffer fills in the little that a host says on the phone.
+func phonedOffer(t *testing.T, d *uitest.Desk, s *storetest.Scheme, by *storetest.Computer) {
+	d.Person, d.Do = s.As(by)
+	d.Put(listroom.New(d, by.Store, ui.To(ui.PageListRoom).Set("whose", "new")))
+	fill(t, d, "Host’s full name", "Pat Lane")
+	fill(t, d, "Phone", "07700 900123")
+	fill(t, d, "Postcode", "GU2")
+}
+
+func onlyRoom(t *testing.T, c *storetest.Computer) m.RoomDetail {
+	t.Helper()
+	rooms, err := c.Rooms(t.Context(), m.RoomFilter{Mine: true})
+	expect.NoError(t, err)
+	expect.Len(t, rooms, 1)
+	room, err := c.RoomDetail(t.Context(), rooms[0].Room)
+	expect.NoError(t, err)
+	return room
+}
+
+func TestAPhonedOfferStaysADraftUntilItHasTheRest(t *testing.T) {
+	d := uitest.New(t)
+	s := storetest.NewScheme(t, d.Now())
+	phonedOffer(t, d, s, s.Lead)
+	fill(t, d, "Weekly rent", "110")
+	uitest.Press(t, d, "Save host and room")
+	room := onlyRoom(t, s.Lead)
+	d.Put(myrooms.New(d, s.Lead.Store, ui.To(ui.PageMyRooms)))
+	uitest.Wants(t, d.Page(), "Pat Lane")
+
+	s.Do(s.Coordinator, m.AddAwaitedHost{Room: room.ID})
+	expect.Equal(t, onlyRoom(t, s.Lead).State, m.RoomDraft)
+	d.Put(listroom.New(d, s.Lead.Store, ui.ToID(ui.PageListRoom, room.ID)))
+	uitest.Press(t, d, "Publish listing")
+	uitest.Wants(t, d.Page(), "Enter how many adults live in the home.")
+	expect.Equal(t, onlyRoom(t, s.Lead).State, m.RoomDraft)
+}
+
+func TestACoordinatorSavesAPhonedOfferAsADraft(t *testing.T) {
+	d := uitest.New(t)
+	s := storetest.NewScheme(t, d.Now())
+	phonedOffer(t, d, s, s.Coordinator)
+	uitest.Press(t, d, "Save as a draft")
+	room := onlyRoom(t, s.Coordinator)
+	expect.Equal(t, []any{room.HostName, room.State}, []any{"Pat Lane", m.RoomDraft})
+}
+
+func TestSafetyDatesAreSavedWithoutTheOtherAnswers(t *testing.T) {
+	d := uitest.New(t)
+	s := storetest.NewScheme(t, d.Now())
+	phonedOffer(t, d, s, s.Coordinator)
+	fillOffer(t, d)
+	uitest.Press(t, d, "Add host and room")
+	page := ui.ToID(ui.PageListRoom, onlyRoom(t, s.Coordinator).ID).Set("step", "safety")
+	save := func(answer func()) m.RoomDetail {
+		d.Put(listroom.New(d, s.Coordinator.Store, page))
+		answer()
+		uitest.Press(t, d, "Save changes")
+		return onlyRoom(t, s.Coordinator)
+	}
+
+	room := save(func() {
+		uitest.Wants(t, d.Page(), "Last electrical check")
+		fill(t, d, "Last smoke alarm", "1 November 2026")
+		fill(t, d, "Last carbon monoxide", "1 November 2026")
+		uitest.Find(d.Page(), func(c *xwidget.CheckBox) bool { return c.Label == "There is no gas in the home" }).Tapped(nil)
+		check(t, d, "Room is furnished")
+	})
+	expect.Equal(t, room.SafetyAnswers().SmokeAlarm, m.NewDate(2026, 11, 1))
+
+	room = save(func() { fill(t, d, "Shared space", "shared") })
+	expect.Equal(t, []bool{room.Facts.Lacks().SafetyDates, room.Facts.Pending}, []bool{false, true})
+	agenda, err := s.Coordinator.Today(t.Context())
+	expect.NoError(t, err)
+	expect.Contains(t, fmt.Sprint(agenda.Tasks), "missing: type of home; permission to let.")
+
+	room = save(func() {
+		fill(t, d, "Type of home", "main-home")
+		check(t, d, "Permission to let")
+	})
+	expect.Equal(t, room.Facts.Pending, false)
+}

@@ -13,8 +13,8 @@ import (
 // Label is the dialog's title, and the button that opens it.
 const Label = "Name a buddy or mentor"
 
-// Show opens the dialog with what the note already has. saved may be nil.
-func Show(desk ui.Desk, note namedhelp.Note, saved func(marketplace.Receipt)) {
+// Open starts with what the note already has. saved may be nil.
+func Open(desk ui.Desk, note namedhelp.Note, saved func(marketplace.Receipt)) {
 	kind := xwidget.NewRadioGroup([]xwidget.Option{
 		{Value: marketplace.OfferBuddy.String(), Label: "Buddy"}, {Value: marketplace.OfferMentor.String(), Label: "Mentor"},
 	}, nil)

@@ -36,7 +36,7 @@ func (s *screen) recordActions(d marketplace.ArrivalDetail) (all []*xwidget.Butt
 	}
 	if !d.Closed {
 		add("Find a volunteer", s.findVolunteer)
-		add(helperform.Label, func() { helperform.Show(s.desk, namedhelp.Note{Guest: d.Arrival, Kind: marketplace.OfferBuddy}, nil) })
+		add(helperform.Label, func() { helperform.Open(s.desk, namedhelp.Note{Guest: d.Arrival, Kind: marketplace.OfferBuddy}, nil) })
 		if s.journey.Home.State < marketplace.HomeFound || s.needsRoom() {
 			add("Has their own home", s.askOwnHome)
 		}

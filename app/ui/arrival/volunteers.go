@@ -112,7 +112,7 @@ func (s *screen) addNamed(n *need, kind marketplace.OfferKind) bool {
 	}
 	next, ways := h.Next(s.desk.Me().Actor)
 	edit := ui.CompactButton(xwidget.Quiet, "Edit name", func() {
-		helperform.Show(s.desk, namedhelp.Note{Guest: h.Guest, Kind: kind, Name: h.Name, Phone: h.Phone}, nil)
+		helperform.Open(s.desk, namedhelp.Note{Guest: h.Guest, Kind: kind, Name: h.Name, Phone: h.Phone}, nil)
 	})
 	n.tasks = append(n.tasks, task(marketplace.Task{Title: h.Words(), Detail: next + "."}, append(ui.WayButtons(s.desk, ways), edit)))
 	return true

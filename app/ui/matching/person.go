@@ -158,7 +158,7 @@ func (s *person) otherWays(p prospects) []fyne.CanvasObject {
 	}
 	if slices.Contains(marketplace.NamedKinds, s.need.Kind) {
 		note := namedhelp.Note{Guest: s.need.Arrival, Kind: s.need.Kind}
-		enter := func() { helperform.Show(s.desk, note, func(marketplace.Receipt) { s.back.OnTapped() }) }
+		enter := func() { helperform.Open(s.desk, note, func(marketplace.Receipt) { s.back.OnTapped() }) }
 		ways = slices.Insert(ways, 0, fyne.CanvasObject(button("Name a "+s.need.Kind.String(), enter)))
 	}
 	if s.need.Kind == marketplace.OfferPickup {

@@ -29,6 +29,12 @@ func (t Tries) Words(today Date) string {
 	}
 }
 
+// Latest is [Tries.Words] for a list, which only has room for the last call: "No answer at 14:05".
+func (t Tries) Latest(today Date) string {
+	t.Count = min(t.Count, 1)
+	return strings.TrimSuffix(t.Words(today), ".")
+}
+
 // RecordUnanswered records that a host or volunteer did not answer the phone, or undoes that. They still need to be told.
 type RecordUnanswered NoticeUnanswered
 

@@ -39,7 +39,6 @@ func (r *reader) findPhoneCalls() {
 		if r.startsTonight(&n) { // with no arrival, it neither hides the guest's other tasks nor is hidden by them
 			call.urgent, call.arrival = true, marketplace.ID{}
 		}
-		call.apart = len(all) > 1 || n.Stage == notice.Cancelled || n.UsesSettle && n.IsUntold(r.now)
 		if n.NeedsAnswer() && !n.ForCoordinator {
 			call.asks = n.Key.Kind
 		}
@@ -169,6 +168,9 @@ func (r *reader) shortCall(call []notice.Notice) marketplace.Short {
 	}
 	if !n.LeftEarly && n.NeedsAnswer() && n.Due > r.now {
 		s.Detail = contact + " · Answer needed by " + deadlineWords(n.Due)
+	}
+	if !n.LeftEarly && n.Tries.Count > 0 {
+		s.Detail += " · " + n.Tries.Latest(r.today)
 	}
 	return s
 }

@@ -11,6 +11,7 @@ import (
 )
 
 const (
+	stepWelcome   = "welcome_call"
 	stepBuddy     = "buddy_named"
 	stepNextHome  = "next_home"
 	stepGuarantor = "guarantor"
@@ -40,7 +41,7 @@ func (r *reader) stepFor(call *catchup.Call) string {
 type stepGroup struct {
 	quiet                  marketplace.Quiet
 	isCall, inCall, isWish bool
-	awaitsRoom             bool
+	awaitsRoom, callsToday bool
 }
 
 func (r *reader) groupOf(j *marketplace.Journey, s *marketplace.PlannedStep, call *catchup.Call) stepGroup {
@@ -50,6 +51,7 @@ func (r *reader) groupOf(j *marketplace.Journey, s *marketplace.PlannedStep, cal
 		inCall:     call != nil && asksAbout(call, s),
 		isWish:     isCountedWish(j, s),
 		awaitsRoom: r.packAwaitsRoom(j, s),
+		callsToday: s.Due == r.today && (s.IsCheckIn() || s.Key == stepWelcome),
 	}
 }
 

@@ -110,6 +110,8 @@ func (r *reader) rankTasks(tasks []task) {
 			u = warning
 		case t.kind == taskMoveGuest && t.due.Date() >= r.today+escalationDays:
 			u = laterMove
+		case t.group.callsToday:
+			u = dueToday
 		case t.step != nil && t.call != nil:
 			u = r.urgencyOfCall(t)
 		case t.kind == taskNoNextHome && r.isOld(t.due.Date()):
@@ -148,14 +150,14 @@ func compareTasks(x, y task) int {
 	return cmp.Or(bytes.Compare(x.about[:], y.about[:]), x.found-y.found)
 }
 
-// urgentTasks returns the tasks for today with each person once, except that a pack or call hides no other problem. Only
-// safety, beds and tonight's problems come before the people who land today.
+// urgentTasks returns the tasks for today with each person once, except that a pack hides no other problem, and a call
+// is always listed. Only safety, beds and tonight's problems come before the people who land today.
 func (r *reader) urgentTasks() (all []task) {
 	listed, hasGap := map[marketplace.ID]bool{}, map[marketplace.ID]bool{}
 	hasProblem := map[marketplace.ID]bool{}
 	var ready, later []task
 	for _, t := range r.tasks {
-		if !t.urgent || listed[t.arrival] && !t.apart && (hasProblem[t.arrival] || t.step != nil) {
+		if !t.urgent || listed[t.arrival] && !t.apart && !t.isCall() && (hasProblem[t.arrival] || t.step != nil) {
 			continue
 		}
 		listed[t.arrival] = !t.arrival.IsZero()
@@ -224,6 +226,9 @@ func isRoutine(kind marketplace.TaskKind) bool {
 func (t *task) isAmong(tasks []task) bool {
 	return slices.ContainsFunc(tasks, func(other task) bool { return other.kind == t.kind && other.found == t.found && other.about == t.about })
 }
+
+// isCall reports whether a task is to phone a guest, host or volunteer.
+func (t *task) isCall() bool { return t.call != nil || t.group.callsToday || t.kind == taskTelephone }
 
 // phonesGuest reports whether a task is a conversation that is due. These cannot be done together, so a few are named.
 func (t *task) phonesGuest() bool { return t.call != nil && !t.unheard }

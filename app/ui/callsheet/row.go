@@ -99,7 +99,7 @@ func (s *screen) columns() []xwidget.Column[*row] {
 	return []xwidget.Column[*row]{
 		{Title: "Contact", Flex: 6, Cell: (*row).contactCell},
 		{Title: "About", Flex: 5, HideBelow: 540, Cell: (*row).aboutCell},
-		{Title: "Why", Flex: 7.5, Cell: (*row).whyCell},
+		{Title: "Why", Flex: 7.5, Cell: func(r *row) xwidget.Cell { return r.whyCell(marketplace.DateOf(s.desk.Now())) }},
 		{Title: "By", Width: 76, HideBelow: 340, Cell: func(r *row) xwidget.Cell { return r.first().dueCell(marketplace.DateOf(s.desk.Now())) }},
 	}
 }
@@ -139,8 +139,8 @@ func (r *row) aboutCell() xwidget.Cell {
 	return cell
 }
 
-// whyCell also shows a call about one of the person's other requests.
-func (r *row) whyCell() xwidget.Cell {
+// whyCell also shows a call about one of the person's other requests, or the last call that they did not answer.
+func (r *row) whyCell(today marketplace.Date) xwidget.Cell {
 	it := r.first()
 	cell := quiet.Cell(xwidget.TagCell(it.tag()))
 	if it.why != "" && it.is(standing.RequestToPhone, standing.RequestToAnswer, standing.RequestToFollowUp) {
@@ -149,6 +149,13 @@ func (r *row) whyCell() xwidget.Cell {
 	if !it.needsCall() && slices.ContainsFunc(r.items, (*item).needsCall) {
 		cell.Secondary = "Also needs a call"
 	}
+	var tried marketplace.Tries
+	for _, call := range r.items {
+		if call.notice != nil && call.notice.Tries.Last > tried.Last {
+			tried = call.notice.Tries
+		}
+	}
+	cell.Secondary = cmp.Or(tried.Latest(today), cell.Secondary)
 	return cell
 }
 

@@ -12,7 +12,7 @@ type JourneyStep struct {
 	InTemplate             string // floor, on or off
 	Private                bool
 	Why                    string
-	FormerTitle            string // as earlier versions exported it; empty if it has not changed
+	FormerTitles           []string // as earlier versions exported it
 }
 
 // JourneySteps reads the built-in steps in the order of their file.
@@ -25,7 +25,7 @@ func JourneySteps() (all []JourneyStep) {
 				Groups: strings.FieldsFunc(x.optional("staff_groups"), func(r rune) bool { return r == ';' }),
 				If:     x.optional("applies_if"), From: x.text("counted_from"), Days: int(x.number("due_day", -366, 366)),
 				Helper: x.optional("helper_kind"), InTemplate: x.text("in_template"), Private: x.optional("private") != "", Why: x.text("why"),
-				FormerTitle: x.optional("former_step"),
+				FormerTitles: strings.FieldsFunc(x.optional("former_step"), func(r rune) bool { return r == '|' }),
 			})
 		}
 	}

@@ -113,6 +113,21 @@ var builtinSteps = sync.OnceValue(func() (t Template) {
 	return t
 })
 
+// TopicVisa is the pack text in which a trust promises that speaking up will not affect a visa.
+const TopicVisa = "visa"
+
+// WithVisaPromise returns the steps of a trust that has made that promise. It leaves a title that the trust wrote.
+func (t Template) WithVisaPromise() Template {
+	step := t.Step("guardian_met")
+	if step.Title != builtinSteps().Step("guardian_met").Title {
+		return t
+	}
+	step.Title += ", and explain your trust’s promise about their visa"
+	t = slices.Clone(t)
+	t.Put(step)
+	return t
+}
+
 // StepStatus is the state of a step in one person's plan.
 type StepStatus string
 
@@ -294,6 +309,7 @@ type Journey struct {
 	Home       NextHome
 	StayEnds   Date // zero without a bed
 	Contact    Contact
+	Providers  Providers
 	Tries      Tries            // to phone them
 	Messages   []ArrivalMessage // that they sent by email, as far as the reader can open them
 	Short      bool             // see [Template.IsShort]

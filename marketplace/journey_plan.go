@@ -20,6 +20,7 @@ type JourneyBed struct {
 	InHome      bool // not in a residence
 	RightToRent bool // seen
 	NoAddress   bool
+	Undated     bool    // the room has no safety check dates
 	WayInAt     Instant // see [Booking]
 
 	Stopped     bool // so the guest must not be sent there
@@ -114,6 +115,7 @@ func JourneyOf(in JourneyInput) (Journey, error) {
 	}
 	p.readPairings()
 	p.readHosting()
+	p.Providers = p.providers()
 	p.readWord()
 	p.endMatchedRequests()
 	if err := p.readHelp(); err != nil {

@@ -44,7 +44,7 @@ func (j *Journey) Readiness(gaps []Gap, now Instant) Readiness {
 		}
 	}
 	return j.withReported(Readiness{
-		WantBed: j.bedProvided(bed), WantPickup: j.pickupProvided(pickup, now), WantBuddy: j.buddyProvided(),
+		WantBed: j.withSafetyDates(j.bedProvided(bed), now), WantPickup: j.pickupProvided(pickup, now), WantBuddy: j.buddyProvided(),
 		WantPastoral: j.pastoralProvided(), WantPack: j.packProvided(now),
 	}, now)
 }
@@ -142,6 +142,18 @@ func (j *Journey) bedProvided(gaps []Gap) Provided {
 	}
 	return providedNotNeeded
 }
+
+// withSafetyDates goes on asking for a room's dates after the landing. Until then, they are part of being ready to travel.
+func (j *Journey) withSafetyDates(bed Provided, now Instant) Provided {
+	room, looksDone := j.presentBed(), bed.State == ProvisionDone && bed.Label != DidTheyArrive
+	if looksDone && room != nil && room.Undated && LandedBy(j.Lands) < now {
+		return Provided{ProvisionToCheck, "Check", NoSafetyDates}
+	}
+	return bed
+}
+
+// NoSafetyDates is the note on a bed whose room has no safety check dates.
+const NoSafetyDates = "Safety dates"
 
 func (j *Journey) pickupProvided(gaps []Gap, now Instant) Provided {
 	switch {
@@ -248,11 +260,8 @@ func (j *Journey) packProvided(now Instant) Provided {
 	if s := j.Step(StepPack); s != nil && s.Changed != "" {
 		return Provided{ProvisionToCheck, "Resend", "Plans changed"}
 	}
-	switch past := LandedBy(j.Lands) < now; {
-	case past && j.InUK:
-		return Provided{ProvisionNotNeeded, "Not sent", ""}
-	case past:
-		return Provided{ProvisionNotNeeded, "Landed", "Not sent"}
+	if LandedBy(j.Lands) < now {
+		return Provided{ProvisionNotNeeded, "None sent", ""}
 	}
 	return Provided{ProvisionMissing, "Not sent", ""}
 }

@@ -133,8 +133,8 @@ func (r *stepReader) keyOf(cell string) string {
 var rewordedSteps = sync.OnceValue(func() map[string]assets.JourneyStep {
 	steps := map[string]assets.JourneyStep{}
 	for _, s := range assets.JourneySteps() {
-		if s.FormerTitle != "" {
-			steps[written.Fold(s.FormerTitle)] = s
+		for _, title := range s.FormerTitles {
+			steps[written.Fold(title)] = s
 		}
 	}
 	return steps

@@ -19,7 +19,7 @@ func TestWhatIsNotArrangedIsListedAndNeverGuessed(t *testing.T) {
 		codes = append(codes, missing.Code)
 	}
 	expect.Equal(t, codes, []string{
-		"landing_time", "pickup", "phone", "bed", "workplace", "start", "out_of_hours", "guardian", "visa_text",
+		"landing_time", "pickup", "phone", "bed", "workplace", "start", "out_of_hours", "guardian",
 	})
 	for _, guess := range []string{"25 January", "12:00", "nduction", "eposit", "£"} {
 		expect.Lacks(t, text(p), guess)

@@ -138,8 +138,6 @@ func (p *Pack) missingRights() (all missingList) {
 func (p *Pack) missingText() (all missingList) {
 	all.addShared(!slices.ContainsFunc(p.Facts.SpeakUp, func(g marketplace.Guardian) bool { return g.Phone != "" }), "guardian", "Guardian’s phone number",
 		"There is no phone number for your Freedom to Speak Up guardian. "+p.whoAddsGuardian())
-	all.addShared(p.written("visa") == nil, "visa_text", "Text about visas", "The pack does not say whether speaking up "+
-		"affects a visa. Your trust can add this to the pack text.")
 	all.addShared(!slices.Equal(p.contacts, p.forPDF().contacts), "directory_text", "Directory text",
 		"Some text from the directory cannot be shown in a PDF. To include it, save the pack as a web page.")
 	all.addShared(p.unprintableName() != "", "name", "Name", "The name "+p.greetedAs()+" cannot be shown in a PDF, so it "+

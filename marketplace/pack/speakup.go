@@ -20,5 +20,5 @@ func (d *document) speakUp() {
 	d.topic("guardian", facts...)
 	today := d.Journey.Today
 	d.say(marketplace.RuleOn("speak_up_rights", today).String() + " " + marketplace.RuleOn("speak_up_advice", today).String())
-	d.topic("visa")
+	d.topic(marketplace.TopicVisa)
 }

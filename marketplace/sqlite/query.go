@@ -51,7 +51,7 @@ type asking struct {
 	self  marketplace.DeviceID
 
 	removed  bool                    // see isRemoved
-	packText []marketplace.Statement // see whenPaid
+	packText []marketplace.Statement // see paragraphs
 
 	revision, members int64 // of the snapshot and of its system; zero within a command
 

@@ -22,8 +22,13 @@ func (s *Store) Journey(ctx context.Context, id marketplace.ID) (marketplace.Jou
 func (a *asking) template(ctx context.Context, org string, lands marketplace.Date) (marketplace.Template, error) {
 	all, err := a.journeySets(ctx)
 	key := templateKey{org, lands}
-	if a.templates[key] == nil {
-		a.templates[key] = marketplace.StepsOf(a.sys, all, org, lands).Template
+	if err != nil || a.templates[key] != nil {
+		return a.templates[key], err
+	}
+	a.templates[key] = marketplace.StepsOf(a.sys, all, org, lands).Template
+	words, err := a.paragraphs(ctx, org)
+	if words.For(org, marketplace.TopicVisa, marketplace.English) != nil {
+		a.templates[key] = a.templates[key].WithVisaPromise()
 	}
 	return a.templates[key], err
 }
@@ -96,12 +101,13 @@ func (a *asking) journeyBeds(ctx context.Context, arrivals ...marketplace.ID) (m
 	var bed marketplace.JourneyBed
 	var room int64
 	err = eachPlannedBed(ctx, a, `SELECT j.key, `+plannedBedColumns+`, r.supply = ?2, b.rtr_on > 0, b.way_in_at, r.home IS NULL, r.room,
-			b.accepted_at, r.outcode, b.rent_at, ifnull(b.host, b.owner), r.home
+			b.accepted_at, r.outcode, b.rent_at, ifnull(b.host, b.owner), r.home, r.safety_dated = 0
 		FROM json_each(?1) j CROSS JOIN booking_person p ON p.arrival = unhex(j.value) `+plannedBedJoins+` ORDER BY b.id`,
 		[]any{list(arrivals), marketplace.SupplyHome}, func(i int, planned marketplace.PlannedBed) {
 			bed.PlannedBed, bed.Stopped = planned, stopped[room] && planned.LeftOn.IsZero()
 			all[arrivals[i]] = append(all[arrivals[i]], bed)
-		}, &bed.InHome, &bed.RightToRent, &bed.WayInAt, &bed.NoAddress, &room, &bed.Accepted, &bed.Outcode, &bed.RentChanged, &bed.Host, &bed.Home)
+		}, &bed.InHome, &bed.RightToRent, &bed.WayInAt, &bed.NoAddress, &room, &bed.Accepted, &bed.Outcode, &bed.RentChanged, &bed.Host, &bed.Home,
+		&bed.Undated)
 	for _, beds := range all {
 		for i := 0; i < len(beds) && err == nil; i++ {
 			if b := &beds[i]; b.Stopped && !b.ArrivedOn.IsZero() {

@@ -1,6 +1,7 @@
 package sqlite
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -15,11 +16,12 @@ import (
 
 // journeyBasis is what such a journey depends on, apart from the arrival's fold and beds.
 type journeyBasis struct {
-	members int64 // the revision of the system
-	reader  marketplace.Actor
-	today   marketplace.Date
-	calls   callDays
-	steps   string // the statements that choose them
+	members  int64 // the revision of the system
+	reader   marketplace.Actor
+	today    marketplace.Date
+	calls    callDays
+	steps    string // the statements that choose them
+	packText int    // how many statements there are, because one step follows them
 
 	onlyStarted bool // see [marketplace.JourneyInput]
 }
@@ -73,7 +75,9 @@ func (a *asking) journeyBasis(ctx context.Context) (journeyBasis, error) {
 	for _, s := range sets {
 		basis.steps += fmt.Sprintf("%v %q ", s.Ref, s.Text)
 	}
-	return basis, err
+	_, errText := a.paragraphs(ctx, "")
+	basis.packText = len(a.packText)
+	return basis, cmp.Or(err, errText)
 }
 
 // briefJourney works out a journey, or reuses the kept one.

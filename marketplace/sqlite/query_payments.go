@@ -50,16 +50,12 @@ func (a *asking) paymentFacts(ctx context.Context, org string) (f marketplace.Pa
 	return f, err
 }
 
-// whenPaid is [marketplace.PaymentFacts.WhenPaid]. It reads the pack text once, however many stays are priced.
-func (a *asking) whenPaid(ctx context.Context, org string) (_ string, err error) {
-	if a.packText == nil {
-		if a.packText, err = a.s.statements(ctx, a.querier, marketplace.WordsSet{}.Kind()); err != nil {
-			return "", err
-		}
-	}
-	found := marketplace.WordsOf(a.sys, a.packText, org, a.today).For(org, marketplace.TopicWhenPaid, marketplace.English)
+// whenPaid is [marketplace.PaymentFacts.WhenPaid].
+func (a *asking) whenPaid(ctx context.Context, org string) (string, error) {
+	words, err := a.paragraphs(ctx, org)
+	found := words.For(org, marketplace.TopicWhenPaid, marketplace.English)
 	if found == nil {
-		return "", nil
+		return "", err
 	}
 	return strings.TrimRight(layout.Typed(found[0].Text), ".!") + ".", nil
 }

@@ -85,7 +85,7 @@ func (q *rosterQuery) assess(ctx context.Context, people []*roster.Person) error
 	for _, p := range people {
 		if found, ok := assessed[p.Arrival]; ok {
 			p.Lacks, p.Late, p.Act, p.Ready, p.PackSent = found.Lacks, found.Late, found.Act, found.Ready, found.PackSent
-			p.InUK = found.InUK
+			p.InUK, p.Providers = found.InUK, found.Providers
 		}
 	}
 	return src.err
@@ -113,6 +113,10 @@ func (q *rosterQuery) identify(ctx context.Context, people []*roster.Person) err
 	if err != nil {
 		return err
 	}
+	names, err := q.providerNames(ctx, people)
+	if err != nil {
+		return err
+	}
 	for i, p := range people {
 		fields, err := q.orPassedOn(ctx, opened[i], p.Arrival, lasts[i])
 		if err != nil {
@@ -121,6 +125,33 @@ func (q *rosterQuery) identify(ctx context.Context, people []*roster.Person) err
 		facts := marketplace.ArrivalFacts{Group: p.StaffGroup, At: p.Lands, Airport: p.Airport}
 		p.Name = cmp.Or(nameIn(fields), p.Name, facts.Alias())
 		p.Flight, p.StaffGroup = fields[marketplace.FieldFlight], facts.Unsealed(fields).Group
+		if q.filter.Private && p.Providers.MayName {
+			p.Private = roster.PrivateOf(p.Providers, names, marketplace.PersonalOf(fields))
+		}
 	}
 	return nil
+}
+
+// providerNames names everyone's hosts, drivers and buddies in one query.
+func (q *rosterQuery) providerNames(ctx context.Context, people []*roster.Person) (map[marketplace.ID]string, error) {
+	merges, err := helpIndex{ctx, q.asking}.Merges()
+	if err != nil || !q.filter.Private {
+		return nil, err
+	}
+	var members, kept []marketplace.ID
+	for _, p := range people {
+		for _, id := range []marketplace.ID{p.Providers.Host, p.Providers.Driver, p.Providers.Buddy} {
+			members, kept = append(members, id), append(kept, merges.Kept(id))
+		}
+	}
+	names := map[marketplace.ID]string{}
+	err = q.each(ctx, `SELECT j.key, n.value FROM json_each(?) j CROSS JOIN person p ON p.id = unhex(j.value)
+		CROSS JOIN text n ON n.entry = p.name_entry AND n.field = {field: name}`, []any{list(kept)}, func(scan scanner) error {
+		var i int
+		var name string
+		err := scan(&i, &name)
+		names[members[i]] = name
+		return err
+	})
+	return names, err
 }

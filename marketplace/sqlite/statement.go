@@ -59,9 +59,12 @@ func (s *Store) Words(ctx context.Context, org string) (marketplace.Words, error
 	})
 }
 
-func (a *asking) paragraphs(ctx context.Context, org string) (marketplace.Words, error) {
-	all, err := a.s.statements(ctx, a.querier, marketplace.WordsSet{}.Kind())
-	return marketplace.WordsOf(a.sys, all, org, a.today), err
+// paragraphs reads the pack text once, however many stays or journeys need it.
+func (a *asking) paragraphs(ctx context.Context, org string) (_ marketplace.Words, err error) {
+	if a.packText == nil {
+		a.packText, err = a.s.statements(ctx, a.querier, marketplace.WordsSet{}.Kind())
+	}
+	return marketplace.WordsOf(a.sys, a.packText, org, a.today), err
 }
 
 // Steps returns the newest steps of an organisation, or of the whole system for "".

@@ -26,6 +26,7 @@ type Person struct {
 	marketplace.GapRow
 	Airport, Flight string
 	Ready           marketplace.Readiness
+	Providers       marketplace.Providers
 	PackSent        marketplace.TickStep // records that the pack has been sent with the plans as they are in this row
 }
 
@@ -57,7 +58,7 @@ func Overview(src Source, rows *taskrows.Rows, f OverviewFilter) []Person {
 			neededBy[j.Arrival] = max(lands, j.Today)
 		}
 		listed = append(listed, row)
-		people[j.Arrival] = Person{Ready: ready, PackSent: j.Tick(marketplace.StepPack, marketplace.StepDone, 0)}
+		people[j.Arrival] = Person{Ready: ready, Providers: j.Providers, PackSent: j.Tick(marketplace.StepPack, marketplace.StepDone, 0)}
 	})
 	if byLanding {
 		slices.SortStableFunc(listed, func(x, y marketplace.GapRow) int { return cmp.Compare(x.Lands, y.Lands) })

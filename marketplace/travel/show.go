@@ -26,7 +26,7 @@ func (c Check) Correct(p today.Person) today.Person {
 		case hostNotTold.Code, driverNotTold.Code:
 			need.Note = "Not told"
 		case noSafetyDates.Code:
-			need.Note = "Safety dates"
+			need.Note = marketplace.NoSafetyDates
 		case noBed.Code:
 			need.Note = "Not confirmed"
 		case codeIncomplete:

@@ -66,7 +66,7 @@ func ofTrust(p *pack.Pack, code string, me marketplace.Me) Fix {
 		return Fix{"Add guardian’s number", ui.To(ui.PageSpeakUp).Set("show", "details")}
 	case code == "out_of_hours" && ownTrust:
 		return Fix{"Add out-of-hours number", scheme}
-	case code == "out_of_hours", code == "visa_text", code == "language":
+	case code == "out_of_hours", code == "language":
 		return Fix{"Edit pack text", ui.To(ui.PageWords).Set("org", p.Arrival.Org).Set("language", p.Language)}
 	}
 	return Fix{}

@@ -19,7 +19,7 @@ import (
 const (
 	topicOutOfHours = "out_of_hours"
 	topicMailbox    = "mailbox"
-	topicVisa       = "visa"
+	topicVisa       = marketplace.TopicVisa
 )
 
 const visaPromise = "Speaking up will not affect your visa or our sponsorship of it."

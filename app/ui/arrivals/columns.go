@@ -1,9 +1,12 @@
 package arrivals
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
+	"settle.example/settle/app/internal/quiet"
+	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/marketplace"
@@ -16,10 +19,10 @@ var needs = []struct {
 	title, noun      string
 	width, hideBelow float32
 }{
-	{marketplace.WantBed, "Bed", "bed", 128, 0},
-	{marketplace.WantPickup, "Pickup", "pickup", 98, 560},
-	{marketplace.WantBuddy, "Buddy", "buddy", 96, 780},
-	{marketplace.WantPastoral, "Pastoral", "pastoral contact", 84, 900},
+	{marketplace.WantBed, "Bed", "bed", 140, 0},
+	{marketplace.WantPickup, "Pickup", "pickup", 110, 560},
+	{marketplace.WantBuddy, "Buddy", "buddy", 104, 780},
+	{marketplace.WantPastoral, "Pastoral", "pastoral contact", 76, 900},
 	{marketplace.WantPack, "Pack", "pack", 96, 690},
 }
 
@@ -43,7 +46,33 @@ func (s *screen) needCell(p *roster.Person, want marketplace.Want) xwidget.Cell 
 	if want == marketplace.WantPickup && need.State == marketplace.ProvisionDone {
 		need.Note = ""
 	}
-	return s.travel.cell(p.Arrival, p.Lands, want, need)
+	need = s.travel.corrected(p, want, need)
+	if name := p.Private.Names[want]; name != "" && need.State != marketplace.ProvisionMissing {
+		return namedCell(name, want, need, p.Providers)
+	}
+	return statusCell(want, need)
+}
+
+// namedCell gives a name in place of a status. Anything to check goes under it.
+func namedCell(name string, want marketplace.Want, need marketplace.Provided, who marketplace.Providers) xwidget.Cell {
+	cell := xwidget.Cell{Text: name}
+	if want == marketplace.WantBed {
+		cell.Text = "With " + name
+	}
+	switch leaves := who.Nights.To.Time().Format("2 Jan"); {
+	case need.State < marketplace.ProvisionDone, need.Label == marketplace.DidTheyArrive:
+		cell.Warning = cmp.Or(need.Note, need.Label)
+	case want == marketplace.WantBed && who.MovedIn:
+		cell.Secondary = "Until " + leaves
+	case want == marketplace.WantBed:
+		cell.Secondary = who.Nights.From.Time().Format("2 Jan") + " to " + leaves
+	}
+	return cell
+}
+
+func statusCell(want marketplace.Want, need marketplace.Provided) xwidget.Cell {
+	tone, word := standing.NeedTag(want, need)
+	return quiet.Cell(xwidget.Cell{Tag: word, Secondary: need.Note, Tone: tone})
 }
 
 // whoCell gives the trust in a list of several, and otherwise the person's work.

@@ -12,6 +12,8 @@ func (s *screen) Help() []ui.HelpSection {
 			"It also shows people who live elsewhere and may still have calls or steps, usually for 9 months after they arrive. " +
 			"The people who need help most urgently are at the top. Select a column heading to sort the list."},
 		readyHelp,
+		{Heading: "Hosts, drivers and buddies", Body: "Their names are only on the screen. Saved lists have no names of helpers, and no typed notes. " +
+			"Nobody is named for a guest whom you have hosted, or whom a stop protects."},
 		{Heading: "Late steps", Body: "A step counts as late on this page after 3 days. " +
 			"In the week before and the week after someone arrives, it counts straight away."},
 	}

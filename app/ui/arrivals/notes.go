@@ -47,11 +47,14 @@ func (s *screen) notesCell(p *roster.Person, lacks []marketplace.Lack, advice st
 		}
 	}
 	labels = append(labels, s.openNotes[p.Arrival], advice) // after the warnings, which a long note would hide
-	notes := dotted(slices.DeleteFunc(labels, func(label string) bool { return label == "" }))
-	if s.checks[p.Arrival].IsReady() {
-		return xwidget.Cell{Text: travel.Ready, Bold: true, Secondary: notes}
+	labels = slices.DeleteFunc(labels, func(label string) bool { return label == "" })
+	switch {
+	case s.checks[p.Arrival].IsReady():
+		return xwidget.Cell{Text: travel.Ready, Bold: true, Secondary: dotted(append(labels, p.Private.Notes...))}
+	case len(labels) == 0:
+		return xwidget.Cell{Text: dotted(p.Private.Notes)}
 	}
-	return xwidget.Cell{Text: notes}
+	return xwidget.Cell{Text: dotted(labels), Secondary: dotted(p.Private.Notes)}
 }
 
 // loadNotes fills in the Notes column afterwards, so that the grid does not wait for it.

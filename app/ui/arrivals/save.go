@@ -108,7 +108,7 @@ func (s *screen) savedCells(p *roster.Person, starter marketplace.Starter) map[s
 		cells["Nights"] = report.Int(int64(p.Nights))
 	}
 	for _, n := range needs {
-		cells[n.title] = report.Text(savelist.Words(s.travel.cell(p.Arrival, p.Lands, n.want, p.Ready[n.want])))
+		cells[n.title] = report.Text(savelist.Words(statusCell(n.want, s.travel.corrected(p, n.want, p.Ready[n.want]))))
 	}
 	cells["Notes"] = report.Text(savelist.Words(s.notesCell(p, p.Lacks, s.travel.known[p.Arrival].Note)))
 	return cells
@@ -125,7 +125,8 @@ func (s *screen) filterLabels() []string {
 			labels = append(labels, c.label)
 		}
 	}
-	if len(s.openNotes) > 0 { // erasing could not reach them in a file
+	hasNote := func(p *roster.Person) bool { return len(p.Private.Notes) > 0 }
+	if len(s.openNotes) > 0 || slices.ContainsFunc(s.shown, hasNote) { // erasing could not reach them in a file
 		labels = append(labels, "Typed notes and reminders are not included")
 	}
 	return labels

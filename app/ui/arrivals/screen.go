@@ -163,7 +163,7 @@ func (s *screen) At(i int) (*roster.Person, bool) {
 func (s *screen) load() {
 	f := s.filter()
 	f.First, f.InView, f.Selected = rowsAhead, s.inView, slices.Collect(maps.Keys(s.ticked))
-	f.OrManager, f.Months = !s.justTyped, s.leads()
+	f.OrManager, f.Months, f.Private = !s.justTyped, s.leads(), true
 	s.grid.Sort, s.grid.SortDescending = f.Sort, f.Descending
 	s.loading = true
 	read := func(ctx context.Context) (roster.List, error) { return s.source.Roster(ctx, f) }

@@ -6,10 +6,7 @@ import (
 	"maps"
 	"slices"
 
-	"settle.example/settle/app/internal/quiet"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/standing"
-	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/travel"
@@ -117,15 +114,14 @@ func (s *screen) travelWords(p *roster.Person) string {
 	return travel.Ready
 }
 
-// cell shows one need of someone who is on the screen. A bed or pickup is not settled if their pack shows a problem with it.
-func (c *checker) cell(id marketplace.ID, lands marketplace.Instant, want marketplace.Want, need marketplace.Provided) xwidget.Cell {
+// corrected returns one need of someone who is on the screen. A bed or pickup is not settled if their pack shows a problem with it.
+func (c *checker) corrected(p *roster.Person, want marketplace.Want, need marketplace.Provided) marketplace.Provided {
 	inPack := want == marketplace.WantBed || want == marketplace.WantPickup
-	if inPack && need.State == marketplace.ProvisionDone && marketplace.LandedBy(lands) >= marketplace.InstantOf(c.desk.Now()) {
-		check, _ := c.of(id)
-		need = check.Need(want, need)
+	if inPack && need.State == marketplace.ProvisionDone && marketplace.LandedBy(p.Lands) >= marketplace.InstantOf(c.desk.Now()) {
+		check, _ := c.of(p.Arrival)
+		return check.Need(want, need)
 	}
-	tone, word := standing.NeedTag(want, need)
-	return quiet.Cell(xwidget.Cell{Tag: word, Secondary: need.Note, Tone: tone})
+	return need
 }
 
 // mayBeReady reports whether only the pack's contents can tell if someone is ready to travel.

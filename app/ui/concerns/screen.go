@@ -133,7 +133,7 @@ func (s *screen) load() {
 			}
 			return
 		}
-		s.guardians, s.shared, s.visa = guardians, shared, words.For(org, "visa", marketplace.English)
+		s.guardians, s.shared, s.visa = guardians, shared, words.For(org, marketplace.TopicVisa, marketplace.English)
 		if first := s.first; first != nil {
 			s.first = nil
 			first()

@@ -3,6 +3,7 @@
 package roster
 
 import (
+	"cmp"
 	"context"
 
 	"settle.example/settle/marketplace"
@@ -44,6 +45,7 @@ type Filter struct {
 	WithoutBed bool
 	Closed     bool // also closed records
 	Months     bool // fill in List.Months
+	Private    bool // fill in Person.Private
 
 	Sort       string // see [Sort]
 	Descending bool
@@ -73,6 +75,24 @@ type Person struct {
 	Complete, Closed bool
 	StaffGroup, Site string
 	Nights           int
+	Private          Private
+}
+
+// Private is only for the screen. A saved list may go to a manager, who may be a former host.
+type Private struct {
+	Names map[marketplace.Want]string // of the host, driver and buddy; see [marketplace.Providers]
+	Notes []string                    // in the person's record, such as an imported comment
+}
+
+// PrivateOf takes names from the members, or else from the person's record.
+func PrivateOf(who marketplace.Providers, members map[marketplace.ID]string, record marketplace.Personal) Private {
+	driver := members[who.Driver]
+	if meeter, _ := record.Meeter(); who.ArrangedPickup {
+		driver = cmp.Or(meeter, record.Taxi)
+	}
+	return Private{Notes: record.Notes(), Names: map[marketplace.Want]string{
+		marketplace.WantBed: members[who.Host], marketplace.WantPickup: driver, marketplace.WantBuddy: members[who.Buddy],
+	}}
 }
 
 // Qualify corrects the needs of a past or closed record, which a journey words as if it were under way.

@@ -1,0 +1,33 @@
+package packscreen_test
+
+import (
+	"testing"
+
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/packscreen"
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/smallscheme"
+	m "settle.example/settle/marketplace"
+)
+
+func TestOnlyATrustThatPromisesIsAskedToSpeakOfVisas(t *testing.T) {
+	const plain, promise = "Introduce the Freedom to Speak Up guardian", "Speaking up will not affect your visa."
+	s := smallscheme.New(t)
+	anju := s.Guest("Anju", 9, "")
+	d := s.Desk(s.Ann)
+	d.Put(packscreen.New(d, s.Ann.Store, ui.ToID(ui.PagePack, anju)))
+	uitest.Wants(t, d.Page(), "Check before you send")
+	uitest.Lacks(t, d.Page(), "affects a visa")
+
+	for _, c := range []struct{ org, text, title string }{
+		{"RTP", promise, plain},
+		{s.Ann.Actor.Org, promise, plain + ", and explain your trust’s promise about their visa"},
+		{s.Ann.Actor.Org, "", plain},
+	} {
+		s.Do(s.Ann, m.SetWords{Org: c.org, Topic: m.TopicVisa, Text: c.text})
+		j, err := s.Ann.Journey(t.Context(), anju)
+		expect.NoError(t, err)
+		expect.Equal(t, j.Step("guardian_met").Title, c.title)
+	}
+}

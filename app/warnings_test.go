@@ -174,7 +174,7 @@ func TestEveryWarningReachesItsReadersAndNobodyElse(t *testing.T) {
 		check(true)
 		if slices.Contains(c.on, "tag") {
 			out, _ := exec.Command(h.program, "place", "--dry-run", "--data", h.dirs[h.lea], "--now=2037-03-02T09:00:00Z").Output()
-			_, afterWhy, _ := strings.Cut(string(out), "only suitable room")
+			_, afterWhy, _ := strings.Cut(string(out), "only room that Settle can suggest")
 			expect.Contains(t, afterWhy, c.words, "under CHECK")
 		}
 		for outsider, was := range before {

@@ -229,6 +229,7 @@ type BookingDetail struct {
 	KeeperName string
 	Turn       Turn
 	Cautions   []string // for the guest's side, until the stay begins; see [Cautions]
+	MayCheck   bool     // some of those can be marked as checked; see [Room.ToCheck]
 
 	CheckedUntil Date   // see [Room]
 	Provider     string // who lets a room that is not in someone's home

@@ -334,6 +334,7 @@ type KeepRoom struct {
 	// Extended is set to accept only that these dates run past the guest's move to another home. They may still be
 	// waiting for the host or the calendar.
 	Extended Range
+	Checked  bool // is set to accept only what [Room.ToCheck] returns
 }
 
 // Decide implements [Command].
@@ -347,6 +348,9 @@ func (c KeepRoom) Decide(v View) ([]Draft, error) {
 	}
 	if c.Extended.Valid() {
 		return r.keepExtraNights(v, b, c.Extended)
+	}
+	if c.Checked {
+		return r.markChecked(v, b)
 	}
 	objections, err := r.Objections(v, b)
 	if err != nil {

@@ -154,7 +154,7 @@ func (r *Room) CautionsAbout(v View, b *Booking, asked fit.Findings) ([]string, 
 
 // Cautions is [Cautions] for a booking, with its guests' needs as they are now.
 func (r *Room) Cautions(v View, b *Booking) ([]string, error) {
-	all, err := r.CautionsAbout(v, b, fit.Cautioning)
+	all, err := r.uncheckedCautions(v, b)
 	if err != nil {
 		return nil, err
 	}

@@ -65,6 +65,7 @@ type RoomHit struct {
 	Findings   fit.Findings // see [Placement.Check]
 	Trip       commute.Trip
 	Household  household.Notes
+	Residents  Household // without their languages
 
 	NoticeDays  int  // that the host asks for
 	LeadAnswers bool // the reader answers for the host, and so can book the room instead of only requesting it

@@ -77,12 +77,15 @@ func guestIn(d *marketplace.BookingDetail, typed string) (marketplace.ID, error)
 }
 
 // bookKeepCmd accepts a room that may no longer suit its guests.
-type bookKeepCmd struct{ bookingArg }
+type bookKeepCmd struct {
+	bookingArg
+	Checked bool `help:"Only record that you have checked the booking’s warnings about whether the room suits the guest."`
+}
 
 // Run records it.
 func (c *bookKeepCmd) Run(e *env) error {
 	return e.withID(e.booking, c.Booking, func(s *sqlite.Store, id marketplace.ID) error {
-		if _, err := e.do(s, marketplace.KeepRoom{Booking: id}); err != nil {
+		if _, err := e.do(s, marketplace.KeepRoom{Booking: id, Checked: c.Checked}); err != nil {
 			return err
 		}
 		d, err := s.BookingDetail(e.ctx, id)

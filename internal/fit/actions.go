@@ -28,6 +28,8 @@ const (
 
 	// Cautioning is what a lead reads before confirming. Approval has its own sentence.
 	Cautioning = (NeverSuggest | Warn) &^ (Clearance | TurnedDown | Requests | HostAway | ToRead)
+	// Checkable is the part of that which a lead can settle by asking the host or guest.
+	Checkable = Mismatch | Questions | Refusals | LongJourney
 
 	// Rechecking is asked of every open booking. Journeys are asked about guest by guest.
 	Rechecking = All &^ (agreedTerms&^NotLive | ofChoosing | withOwnTask | ofNeeds | Journey)

@@ -80,10 +80,10 @@ func TestPropose(t *testing.T) {
 			[]string{"Anu in Far: A better room is being kept for someone who needs it more. That person is arriving on 10 April 2027."},
 		},
 		"but not at the price of a bed": {
-			people{anu, person("Iyer", 40, 28, family)}, rooms{large}, cohort.Choice{To: march + 31}, []string{"Anu in Large: The only suitable room available."},
+			people{anu, person("Iyer", 40, 28, family)}, rooms{large}, cohort.Choice{To: march + 31}, []string{"Anu in Large: The only room that Settle can suggest."},
 		},
 		"nor for somebody who has another": {people{anu, ben}, rooms{large, far}, cohort.Choice{To: march + 31}, []string{"Anu in Large/Far: Nearest area and lowest rent of 2 available rooms."}},
-		"a far room before a split":        {people{anu}, append(short, far), cohort.Choice{}, []string{"Anu in Far: The only suitable room available."}},
+		"a far room before a split":        {people{anu}, append(short, far), cohort.Choice{}, []string{"Anu in Far: The only room that Settle can suggest."}},
 		"a split before no bed":            {people{anu}, short, cohort.Choice{}, []string{"Anu in A in B: No room is available for all 56 nights, so the stay is split between rooms."}},
 		"a women's home only for who asked": {
 			people{anu},
@@ -125,12 +125,12 @@ func TestPropose(t *testing.T) {
 			people{noted},
 			rooms{far},
 			cohort.Choice{},
-			[]string{"Ada in Far: Their note says: “Likes tea; near a mosque”. Ask the host first about: smoke-free home. The only suitable room available."},
+			[]string{"Ada in Far: Their note says: “Likes tea; near a mosque”. Ask the host first about: smoke-free home. The only room that Settle can suggest."},
 		},
 		"a family of four": {
 			people{person("Iyer", 0, 28, family.WithFamily(4))}, rooms{large}, cohort.Choice{}, []string{"Iyer: No room is large enough. Settle looked for a room for 4 people."},
 		},
-		"a host who is unwell": {people{anu}, rooms{unwell, far}, cohort.Choice{}, []string{"Anu in Far: The only suitable room available."}},
+		"a host who is unwell": {people{anu}, rooms{unwell, far}, cohort.Choice{}, []string{"Anu in Far: The only room that Settle can suggest."}},
 		"three nights short":   {people{anu}, rooms{late}, cohort.Choice{}, []string{"Anu in Late: They have no bed for 3 nights, from 1 March 2027 to 4 March 2027."}},
 		"and a room for those": {people{anu}, rooms{late, early}, cohort.Choice{}, []string{"Anu in Early in Late: No room is available for all 56 nights, so the stay is split between rooms."}},
 		"two nights over the longest stay": {
@@ -142,12 +142,12 @@ func TestPropose(t *testing.T) {
 			rooms{large, far},
 			cohort.Choice{WithinKM: 5, Pins: []cohort.Pin{{Arrival: id("Anu"), Room: far.ID}, {Arrival: id("Ben"), Room: far.ID}}},
 			[]string{
-				"Anu in Far: Pinned by you.", "Ben in Large: The only suitable room available.",
+				"Anu in Far: Pinned by you.", "Ben in Large: The only room that Settle can suggest.",
 				"The room you pinned for Ben is no longer suitable, or is not available from 10 April 2027 to 8 May 2027.",
 			},
 		},
 		"two who share": {
-			people{anu, ben}, rooms{large, far}, cohort.Choice{Together: [][]m.ID{{id("Anu"), id("Ben")}}}, []string{"Anu and Ben in Large: The only suitable room available."},
+			people{anu, ben}, rooms{large, far}, cohort.Choice{Together: [][]m.ID{{id("Anu"), id("Ben")}}}, []string{"Anu and Ben in Large: The only room that Settle can suggest."},
 		},
 		"a second place": {
 			people{anu},
@@ -201,7 +201,7 @@ func TestGoingOverABudgetCanBeApplied(t *testing.T) {
 	market.People[0].Budget = 9500
 	help := market.Propose(t.Context(), cohort.Choice{}, nil).WouldHelp(t.Context())
 	expect.Equal(t, lines(market.Propose(t.Context(), *help[0].Choice, nil)),
-		[]string{"Anu in Attic: The rent is over their budget. The only suitable room available."})
+		[]string{"Anu in Attic: The rent is over their budget. The only room that Settle can suggest."})
 }
 
 // Placing month by month must give nearly as many people a whole stay as placing everybody at once.
@@ -301,7 +301,7 @@ func onlyALeadChooses(t *testing.T, feature m.Features) {
 	market.Now = m.InstantOf(march.Time()) // long after the refusal
 	p := market.Propose(t.Context(), cohort.Choice{}, nil)
 	expect.Equal(t, lines(p), []string{"Anu in Far: The host declined another request for some of these nights. " +
-		"The only suitable room available. For a woman, you can also choose from 2 women-only rooms."})
+		"The only room that Settle can suggest. For a woman, you can also choose from 2 women-only rooms."})
 	expect.Equal(t, p.Calls()[0].(m.CallHosts).AllWomen, false)
 
 	others := p.Alternatives(&p.Lines[0], 3)

@@ -42,15 +42,15 @@ func TestAProposalUsesWhatTheLeadKnows(t *testing.T) {
 		}, "Far", "has a warning", 1},
 		"a dog":             {func(s scene) { s.near.Household.Pets = "Dog" }, "Near", "Pets: Dog", 1},
 		"scared of dogs":    {func(s scene) { s.near.Household.Pets, s.guest.Personal.Note = "Dog", "Scared of dogs" }, "Far", "Scared", 1},
-		"needs no pets":     {func(s scene) { s.near.Household.Pets, s.guest.Needs = "Dog", m.NeedNoPets }, "Far", "only suitable", 0},
+		"needs no pets":     {func(s scene) { s.near.Household.Pets, s.guest.Needs = "Dog", m.NeedNoPets }, "Far", "only room that", 0},
 		"pets not known":    {func(s scene) { s.guest.Personal.Note = "Cat allergy" }, "Near", "whether there are pets", 1},
 		"weekdays only":     {func(s scene) { s.near.Household.Availability = "Mon-Fri only" }, "Far", "Best match", 1},
-		"just declined":     {declined(14), "Far", "only suitable", 1},
+		"just declined":     {declined(14), "Far", "only room that", 1},
 		"declined long ago": {declined(15), "Near", "declined", 1},
 		"a woman":           {forWomen(m.WomensRoomYes, 0), "Near", "Nearest area", 1},
-		"with her partner":  {forWomen(m.WomensRoomYes, m.NeedCouple), "Far", "only suitable", 1},
+		"with her partner":  {forWomen(m.WomensRoomYes, m.NeedCouple), "Far", "only room that", 1},
 		"not recorded":      {forWomen("", 0), "Far", "For a woman", 1},
-		"a man":             {forWomen(m.WomensRoomNo, 0), "Far", "only suitable", 0},
+		"a man":             {forWomen(m.WomensRoomNo, 0), "Far", "only room that", 0},
 	} {
 		t.Run(name, func(t *testing.T) {
 			market := cohort.Market{

@@ -210,7 +210,7 @@ func (l *layout) whyThis(i int) string {
 	at := slices.IndexFunc(options, func(o assign.Option) bool { return o.Room == room })
 	switch {
 	case len(options) == 1:
-		return "The only suitable room available" + l.ifWomen(i)
+		return "The only room that Settle can suggest" + l.ifWomen(i)
 	case nearest && cheapest:
 		return closeness + " and lowest rent" + of
 	case options[at].Cost > options[0].Cost:
@@ -243,7 +243,7 @@ func (l *layout) whyNotBetter(i int, better []assign.Option) string {
 	if slices.ContainsFunc(better, func(o assign.Option) bool { return l.plan.Free(i, o.Room) }) {
 		return "This is the room Settle first suggested. A better room is now available because of your changes"
 	}
-	return "This is the most suitable room left. " + neededByOthers(len(better), "better room")
+	return "This is the best room left. " + neededByOthers(len(better), "better room")
 }
 
 // whyNone names the obstacle of the rooms that came closest.

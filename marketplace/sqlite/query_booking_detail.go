@@ -54,7 +54,7 @@ func (s *Store) BookingDetail(ctx context.Context, id marketplace.ID) (marketpla
 		}
 		ahead := d.State.In(marketplace.StateDraft, marketplace.StateRequested, marketplace.StateAccepted, marketplace.StateConfirmed)
 		if ahead && a.actsFor(b.Facts.GuestOrg) {
-			if d.Cautions, err = r.Cautions(trialView{ctx, a}, b); err != nil {
+			if err := a.fillCautions(ctx, &d, r, b); err != nil {
 				return err
 			}
 		}
@@ -285,4 +285,13 @@ func (a *asking) booking(ctx context.Context, id marketplace.ID) (*marketplace.R
 	return f.room, b, b.OpenChecks(func(ref marketplace.Ref) (map[marketplace.Field]string, error) {
 		return a.s.opened(ctx, a.querier, ref)
 	})
+}
+
+func (a *asking) fillCautions(ctx context.Context, d *marketplace.BookingDetail, r *marketplace.Room, b *marketplace.Booking) (err error) {
+	if d.Cautions, err = r.Cautions(trialView{ctx, a}, b); err != nil || len(d.Cautions) == 0 {
+		return err
+	}
+	left, err := r.ToCheck(trialView{ctx, a}, b)
+	d.MayCheck = len(left) > 0 && d.State != marketplace.StateDraft
+	return err
 }

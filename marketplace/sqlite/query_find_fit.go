@@ -124,7 +124,7 @@ func (a *asking) householdOf(host marketplace.ID, text string, has marketplace.F
 }
 
 const findHits = `SELECT r.id, r.outcode, r.area, r.included, r.week, r.features, r.bathroom, r.bed, r.supply, r.host_org, ifnull(r.host, r.owner), r.pending, r.photo,
-	r.home, r.min_nights, r.max_nights, r.notice_days, t.value, max(r.guests, 1), r.commutes,
+	r.home, r.min_nights, r.max_nights, r.notice_days, t.value, max(r.guests, 1), r.commutes, r.adults, r.children,
 	(SELECT value FROM text WHERE entry = r.household_entry AND field = {field: household}),
 	(SELECT count(*) FROM booking b WHERE b.room = r.room AND b.starts < ?3 AND b.ends > ?4 AND b.state = {booking: requested} AND (b.deadline = 0 OR b.deadline >= ?2) AND b.lead <> ?5)
 	FROM json_each(?1) j CROSS JOIN room r ON r.room = j.value LEFT JOIN text t ON t.entry = r.text_entry AND t.field = {field: title}
@@ -145,7 +145,7 @@ func (f *finder) addHits(ctx context.Context, batch []candidate) error {
 		var in marketplace.Included
 		var stated, notes string
 		err := scan(&h.Room, &h.Outcode, &h.Area, &in, &h.Week, &h.Features, &h.Bathroom, &h.Bed, &h.Supply, &h.HostOrg, &host, &h.Pending, &h.Photo,
-			&home, &h.MinNights, &h.MaxNights, &h.NoticeDays, &h.Title, &h.Sleeps, &stated, &notes, &h.Asked)
+			&home, &h.MinNights, &h.MaxNights, &h.NoticeDays, &h.Title, &h.Sleeps, &stated, &h.Residents.Adults, &h.Residents.Children, &notes, &h.Asked)
 		if err == nil && stated != "" {
 			err = json.Unmarshal([]byte(stated), &commutes[len(hits)])
 		}

@@ -94,6 +94,8 @@ CREATE TABLE room (
     checked_until INTEGER NOT NULL DEFAULT 0,
     safety_dated  INTEGER NOT NULL DEFAULT 0,
     household_entry INTEGER NOT NULL DEFAULT 0,
+    adults        INTEGER NOT NULL DEFAULT 0, -- who live in the home
+    children      INTEGER NOT NULL DEFAULT 0,
     commutes      TEXT    NOT NULL DEFAULT '', -- as a JSON list, if there are any
     offered_at    INTEGER NOT NULL DEFAULT 0, -- when its host sent it to their trust
     covered       INTEGER NOT NULL DEFAULT 0, -- see Epoch.Covered

@@ -70,7 +70,7 @@ func (s *screen) warnings() (all []fyne.CanvasObject) {
 		warn("The records of this stay disagree", d.Words("Someone"), xwidget.VBox(2, ui.WayButtons(s.desk, d.Ways)...))
 	}
 	if len(s.b.Cautions) > 0 { // needs can change after a booking is confirmed
-		warn("This room may not suit the guest", strings.Join(s.b.Cautions, " "))
+		warn("This room may not suit the guest", strings.Join(s.b.Cautions, " "), s.checkedButton()...)
 	}
 	if why := s.b.Fold.NotReopened(s.now()); why != "" {
 		warn("", why)
@@ -79,6 +79,16 @@ func (s *screen) warnings() (all []fyne.CanvasObject) {
 		warn("", strings.Join(changes, " "))
 	}
 	return append(all, s.movedBanners()...)
+}
+
+// checkedButton returns the button that ends the cautions about the room, or none if checking would not end any.
+func (s *screen) checkedButton() []fyne.CanvasObject {
+	if !s.b.MayCheck {
+		return nil
+	}
+	return []fyne.CanvasObject{ui.CompactButton(xwidget.Secondary, "Mark as checked", func() {
+		s.desk.Act(marketplace.KeepRoom{Booking: s.id, Checked: true}, "You have recorded that the room suits the guest.", nil)
+	})}
 }
 
 // section is a card while it needs attention, and otherwise a fold. It is zero if it does not apply.

@@ -25,7 +25,8 @@ func (s *screen) Help() []ui.HelpSection {
 	}
 	return rolehelp.For(s.desk, everyone, []ui.HelpSection{
 		{Heading: "Book from the chart", Body: "People who need a bed in the next 5 weeks come first. Select a person to see " +
-			"the rooms that suit them, then select the outlined nights to book. “Phone first” means that the room is empty, " +
+			"the available rooms, then select the outlined nights to book. A room only “suits” someone if there is nothing left for you to check, " +
+			"such as a note about them. “Phone first” means that the room is empty, " +
 			"but its host asks for more notice."},
 		{Heading: "Beds needed", Body: "Leads and coordinators can find this page under Reports. It names the hospitals that " +
 			"will have too few rooms nearby in the next 6 months. Hospitals are named together if they compete for the same rooms. " +

@@ -17,7 +17,8 @@ import (
 type roomLanes struct {
 	id                        marketplace.ID
 	key, title, host, outcode string
-	unavailable               string // see [unavailable]
+	unavailable               string   // see [unavailable]
+	household                 []string // while a person is selected
 
 	lanes  [][]xwidget.TimelineBar // at least one, which may be empty
 	closed []xwidget.TimelineBar
@@ -114,7 +115,11 @@ func (r *roomLanes) with(bar xwidget.TimelineBar) *roomLanes {
 }
 
 func (r *roomLanes) appendTo(rows []xwidget.TimelineRow, remark string) []xwidget.TimelineRow {
-	rows = append(rows, xwidget.TimelineRow{Key: r.key, Title: r.title, Note: r.host, Remark: remark, Bars: r.lanes[0], Closed: r.closed})
+	note := r.household
+	if len(note) == 0 || !strings.HasPrefix(r.title, r.host) {
+		note = append(slices.Clip(note), r.host)
+	}
+	rows = append(rows, xwidget.TimelineRow{Key: r.key, Title: r.title, Note: strings.Join(note, " · "), Remark: remark, Bars: r.lanes[0], Closed: r.closed})
 	for _, lane := range r.lanes[1:] {
 		rows = append(rows, xwidget.TimelineRow{Title: r.title, Note: "Same room, overlapping dates", Bars: lane, Closed: r.closed})
 	}

@@ -89,9 +89,12 @@ func (t *timeline) loadOffer() {
 	})
 }
 
-// appendOffer adds the rooms that suit the selected person, and then the others.
+// doubts keep a room from being said to suit someone. They include any note about the guest, which Settle cannot read.
+const doubts = fit.Warn &^ fit.UncheckedJourney
+
+// appendOffer adds the rooms that suit the selected person, those that a lead must check, and then the others.
 func (t *timeline) appendOffer(rows []xwidget.TimelineRow) []xwidget.TimelineRow {
-	var suitable, others []xwidget.TimelineRow
+	var suitable, toCheck, others []xwidget.TimelineRow
 	found := make(map[marketplace.ID]bool, len(t.offer.Hits))
 	for i := range t.offer.Hits {
 		hit := &t.offer.Hits[i]
@@ -100,6 +103,8 @@ func (t *timeline) appendOffer(rows []xwidget.TimelineRow) []xwidget.TimelineRow
 		case room == nil:
 		case hit.Findings.Has(fit.NeverSuggest): // its own page can still request it, after a warning
 			others = room.appendTo(others, objectionTo(hit))
+		case hit.Findings.Has(doubts):
+			toCheck = room.with(t.offerBar(hit)).appendTo(toCheck, remarkOn(*hit))
 		default:
 			suitable = room.with(t.offerBar(hit)).appendTo(suitable, remarkOn(*hit))
 		}
@@ -110,8 +115,12 @@ func (t *timeline) appendOffer(rows []xwidget.TimelineRow) []xwidget.TimelineRow
 			others = room.appendTo(others, cmp.Or(room.unavailable, t.offer.WhyNot(room.id, &t.offer.search)))
 		}
 	}
-	rows = append(rows, t.offerHeading(len(suitable) > 0))
+	rows = append(rows, t.offerHeading(len(suitable) > 0, len(toCheck) > 0))
 	rows = append(rows, suitable...)
+	if len(suitable) > 0 && len(toCheck) > 0 {
+		rows = append(rows, xwidget.TimelineRow{Heading: true, Title: "Also available, but check first"})
+	}
+	rows = append(rows, toCheck...)
 	if len(others) > 0 {
 		rows = append(rows, t.roomsHeading("Other rooms"))
 	}
@@ -120,19 +129,44 @@ func (t *timeline) appendOffer(rows []xwidget.TimelineRow) []xwidget.TimelineRow
 
 func (t *timeline) filtersRooms() bool { return t.s.c.text != "" || t.s.c.whose == whoseRooms }
 
-// roomOf returns a result's rows, or nil if the filters hide the room.
+// roomOf returns a copy of a result's rows that says who lives there, or nil if the filters hide the room.
 func (t *timeline) roomOf(hit *marketplace.RoomHit) *roomLanes {
-	if room := t.byID[hit.Room]; room != nil || t.filtersRooms() {
-		return room
+	room := t.byID[hit.Room]
+	if room == nil && t.filtersRooms() {
+		return nil
 	}
-	return t.newRoom(&marketplace.RoomRow{Room: hit.Room, Title: hit.Title, HostName: hit.HostName, HostOrg: hit.HostOrg})
+	if room == nil {
+		room = t.newRoom(&marketplace.RoomRow{Room: hit.Room, Title: hit.Title, HostName: hit.HostName, HostOrg: hit.HostOrg})
+	}
+	room = new(*room)
+	room.household = t.householdOf(hit)
+	return room
 }
 
-func (t *timeline) offerHeading(hasRooms bool) xwidget.TimelineRow {
+// householdOf starts with the pets, because a row may not have room for the rest.
+func (t *timeline) householdOf(hit *marketplace.RoomHit) (all []string) {
+	switch {
+	case hit.Household.Pets != "":
+		all = append(all, "Pets: "+hit.Household.Pets)
+	case hit.Features.Has(marketplace.NoPets):
+		all = append(all, "No pets")
+	}
+	if hit.Features.Has(marketplace.WomenOnly) && !hit.Findings.Has(fit.WomenOnly) { // or the row's remark says so
+		all = append(all, "Women only")
+	}
+	if who := cmp.Or(hit.Household.Residents, listing.Household(hit.Residents, t.s.desk.Reference())); who != "" {
+		all = append(all, who)
+	}
+	return all
+}
+
+func (t *timeline) offerHeading(hasSuitable, hasToCheck bool) xwidget.TimelineRow {
 	guest := &t.offer.guest
 	name := cmp.Or(guest.Personal.Given, guest.Name)
 	heading := xwidget.TimelineRow{Heading: true, Title: "Suits " + name, Key: keyNobody, Link: "Clear selection"}
-	if !hasRooms {
+	if !hasSuitable && hasToCheck {
+		heading.Title = "Available for " + name
+	} else if !hasSuitable {
 		heading.Title = "No room suits " + name
 	}
 	if t.filtersRooms() {
@@ -156,6 +190,12 @@ func (t *timeline) offerBar(hit *marketplace.RoomHit) xwidget.TimelineBar {
 		bar.Text = "Phone the host, " + xwidget.FormatPounds(int64(hit.Week)) + " a week"
 	}
 	bar.Detail = bar.Text + " · " + listing.Dates(t.offer.search.Dates)
+	bar.Detail += " · " + hit.Trip.Label()
+	if hit.Trip.By != "" {
+		bar.Text += " · " + hit.Trip.Label()
+	} else if hit.Trip.NeedsChecking() {
+		bar.Text += " · Check travel time"
+	}
 	for _, tag := range fittags.OfHit(hit) {
 		bar.Tone = look.Warning
 		bar.Detail += " · " + tag.Text
@@ -163,7 +203,7 @@ func (t *timeline) offerBar(hit *marketplace.RoomHit) xwidget.TimelineBar {
 	return bar
 }
 
-// remarkOn returns the first things to know about a suitable room.
+// remarkOn returns the first things to know about an available room.
 func remarkOn(hit marketplace.RoomHit) string {
 	var remarks []string
 	if hit.Findings.Has(fit.TooSoon) {
@@ -173,7 +213,7 @@ func remarkOn(hit marketplace.RoomHit) string {
 	if tags := fittags.OfHit(&hit); len(tags) > 0 {
 		remarks = append(remarks, listing.Lower(tags[0].Text))
 	}
-	return cmp.Or(strings.Join(remarks, ", "), listing.Lower(hit.Trip.Label()))
+	return strings.Join(remarks, ", ")
 }
 
 // objectionTo says why Settle would not suggest a room.

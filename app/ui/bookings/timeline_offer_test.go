@@ -16,7 +16,9 @@ import (
 	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/smallscheme"
 	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
 )
 
 // placing has 6 people who need a bed, and 5 rooms of which 3 suit them.
@@ -110,11 +112,11 @@ func TestSelectingAPersonListsTheRoomsThatSuitThemFirst(t *testing.T) {
 
 	p.press(2, fyne.KeyReturn)
 	expect.Equal(t, p.lines()[5:], []string{
-		"Suits Emily: Clear selection", "En-suite: travel time not checked", "Den: host not approved", "Cabin: phone first",
+		"Suits Emily: Clear selection", "En-suite", "Cabin: phone first", "Also available, but check first", "Den: host not approved",
 		"Other rooms", "Box room: has pets", "Attic: taken until 3 Dec",
 	})
 	uitest.Wants(t, p.Page(), "Book for £120 a week", "Request for £114.50 a week")
-	expect.Len(t, p.chart.Rows()[10].Bars, 0, "an unsuitable room")
+	expect.Len(t, p.chart.Rows()[11].Bars, 0, "an unsuitable room")
 	expect.Equal(t, p.Noted[len(p.Noted)-1].GetID("arrival"), id(101))
 
 	p.press(5, fyne.KeyReturn)
@@ -131,7 +133,7 @@ func TestEnterBooksTheNightsThatAreOffered(t *testing.T) {
 	expect.Equal(t, data.asked, []m.ID{id(5)})
 	expect.Len(t, p.Dialogs, 1)
 	said := p.chart.FocusTarget().(fyne.Accessible).AccessibilityLabel()
-	expect.Contains(t, said, "En-suite, Amara Obi, travel time not checked, Joy Mathew, Confirmed")
+	expect.Contains(t, said, "En-suite, Amara Obi, Joy Mathew, Confirmed")
 	expect.Contains(t, said, "Book for £120 a week, 30 Nov")
 
 	p.press(6, fyne.KeyLeft, fyne.KeyReturn, fyne.KeyLeft, fyne.KeyReturn)
@@ -168,4 +170,28 @@ func TestTheChartSaysWhenABookingCouldBeTraced(t *testing.T) {
 	data.traceable = true
 	p := openPlacing(t, data, ui.To(ui.PageBookings).SetID("arrival", id(100)))
 	uitest.Wants(t, p.Page(), "A booking in Settle could be traced")
+}
+
+func TestARoomOnlySuitsSomeoneIfNothingIsLeftToCheck(t *testing.T) {
+	s := smallscheme.New(t)
+	david := s.Member("David Hart")
+	room := s.Room(david, func(c *m.ListRoom) { c.Words.Pets = "Two cats" })
+	s.Do(s.Ann, safety.Approve{People: []m.ID{david}, Checks: safety.UsualPolicy().Host})
+	chart := func(guest m.ID) []xwidget.TimelineRow {
+		d := s.Desk(s.Ann)
+		d.Put(bookings.New(d, s.Ann.Store, ui.To(ui.PageBookings).SetID("arrival", guest)))
+		rows := find[*xwidget.Timeline](t, d).Rows()
+		return rows[len(rows)-2:]
+	}
+	const name = "David Hart’s spare room in Guildford"
+	var guest m.ID
+	for note, heading := range map[string]string{
+		"": "Suits Maria", "Female household please, allergic to cats": "Available for Maria", "Needs to be near a mosque": "Available for Maria",
+	} {
+		guest = s.Guest("Maria", 9, note)
+		rows := chart(guest)
+		expect.Equal(t, []string{rows[0].Title, rows[1].Title, rows[1].Note}, []string{heading, name, "Pets: Two cats · 2 adults"}, note)
+	}
+	s.Book(room, guest, 9)
+	expect.Equal(t, chart(m.ID{})[1].Title, name)
 }

@@ -61,7 +61,7 @@ func (t *timeline) peopleRows() []xwidget.TimelineRow {
 	if len(t.got.people) == 0 {
 		return nil
 	}
-	heading := xwidget.TimelineRow{Heading: true, Title: "Needs a bed", Note: "In the next 5 weeks. Select a person to see the rooms that suit them"}
+	heading := xwidget.TimelineRow{Heading: true, Title: "Needs a bed", Note: "In the next 5 weeks. Select a person to see the available rooms"}
 	if all := len(t.s.bedless); all > len(t.got.people) {
 		heading.Key, heading.Link = keyEveryone, "View all "+people(all)
 	}

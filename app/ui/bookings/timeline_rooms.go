@@ -24,6 +24,11 @@ func (t *timeline) readRooms(ctx context.Context, c choices) ([]marketplace.Room
 		f.HostOrg = me.Org
 	}
 	rooms, err := t.s.data.Rooms(ctx, f)
+	for i, r := range rooms {
+		if cmp.Or(r.Host, r.Owner) != me.Person { // as its bookings name it
+			rooms[i].Title = marketplace.RoomName(r.Title, r.HostName)
+		}
+	}
 	slices.SortStableFunc(rooms, func(a, b marketplace.RoomRow) int {
 		return cmp.Or(cmp.Compare(a.Outcode, b.Outcode), cmp.Compare(a.Title, b.Title))
 	})

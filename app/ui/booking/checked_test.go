@@ -1,0 +1,37 @@
+package booking_test
+
+import (
+	"testing"
+
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/booking"
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/smallscheme"
+	m "settle.example/settle/marketplace"
+)
+
+func TestARoomStaysCheckedUntilTheGuestsDetailsChange(t *testing.T) {
+	const warning = "This room may not suit the guest"
+	s := smallscheme.New(t)
+	maria := s.Guest("Maria", 9, "Female household please, allergic to cats")
+	id := s.Book(s.Room(s.Member("Ruth Bell"), func(c *m.ListRoom) { c.Facts.Features = m.WomenOnly }), maria, 9)
+	open := func() *uitest.Desk {
+		d := s.Desk(s.Ann)
+		d.Put(booking.New(d, s.Ann.Store, ui.ToID(ui.PageBooking, id)))
+		return d
+	}
+	s.Do(s.Ann, m.KeepRoom{Booking: id}) // which is about something else
+	d := open()
+	uitest.Wants(t, d.Page(), warning)
+	uitest.Press(t, d, "Mark as checked")
+
+	otto := s.Invite(s.Ann, m.InvitePerson{Name: "Otto Other", Org: "RTP", Roles: m.RoleLead})
+	_, err := otto.Do(t.Context(), d.Done[0])
+	expect.Equal(t, m.CodeOf(err), m.NotAllowed)
+
+	s.Do(s.Ann, d.Done[0])
+	uitest.Lacks(t, open().Page(), warning, "Mark as checked")
+	s.Do(s.Ann, m.EditPersonal{Arrival: maria, Edit: func(p *m.Personal) { p.Note += "\nCannot manage stairs" }})
+	uitest.Wants(t, open().Page(), warning, "Cannot manage stairs", "Mark as checked")
+}

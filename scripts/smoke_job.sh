@@ -102,7 +102,7 @@ type_text Number007
 still
 double_click 400 215
 still
-see 'Suits Ada' 'Book for £100 a week'
+see 'Available for Ada' 'Book for £100 a week'
 double_click 800 480
 still
 until_true 20 green || fail 'the chart did not open the call'

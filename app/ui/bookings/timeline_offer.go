@@ -103,7 +103,7 @@ func (t *timeline) appendOffer(rows []xwidget.TimelineRow) []xwidget.TimelineRow
 		case room == nil:
 		case hit.Findings.Has(fit.NeverSuggest): // its own page can still request it, after a warning
 			others = room.appendTo(others, objectionTo(hit))
-		case hit.Findings.Has(doubts):
+		case hit.Findings.Has(doubts), hit.Warning != "":
 			toCheck = room.with(t.offerBar(hit)).appendTo(toCheck, remarkOn(*hit))
 		default:
 			suitable = room.with(t.offerBar(hit)).appendTo(suitable, remarkOn(*hit))

@@ -65,7 +65,8 @@ type RoomHit struct {
 	Findings   fit.Findings // see [Placement.Check]
 	Trip       commute.Trip
 	Household  household.Notes
-	Residents  Household // without their languages
+	Adults     int // who live in the home
+	Children   int
 
 	NoticeDays  int  // that the host asks for
 	LeadAnswers bool // the reader answers for the host, and so can book the room instead of only requesting it

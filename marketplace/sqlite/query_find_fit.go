@@ -145,7 +145,7 @@ func (f *finder) addHits(ctx context.Context, batch []candidate) error {
 		var in marketplace.Included
 		var stated, notes string
 		err := scan(&h.Room, &h.Outcode, &h.Area, &in, &h.Week, &h.Features, &h.Bathroom, &h.Bed, &h.Supply, &h.HostOrg, &host, &h.Pending, &h.Photo,
-			&home, &h.MinNights, &h.MaxNights, &h.NoticeDays, &h.Title, &h.Sleeps, &stated, &h.Residents.Adults, &h.Residents.Children, &notes, &h.Asked)
+			&home, &h.MinNights, &h.MaxNights, &h.NoticeDays, &h.Title, &h.Sleeps, &stated, &h.Adults, &h.Children, &notes, &h.Asked)
 		if err == nil && stated != "" {
 			err = json.Unmarshal([]byte(stated), &commutes[len(hits)])
 		}

@@ -154,7 +154,8 @@ func (t *timeline) householdOf(hit *marketplace.RoomHit) (all []string) {
 	if hit.Features.Has(marketplace.WomenOnly) && !hit.Findings.Has(fit.WomenOnly) { // or the row's remark says so
 		all = append(all, "Women only")
 	}
-	if who := cmp.Or(hit.Household.Residents, listing.Household(hit.Residents, t.s.desk.Reference())); who != "" {
+	counted := marketplace.Household{Adults: hit.Adults, Children: hit.Children}
+	if who := cmp.Or(hit.Household.Residents, listing.Household(counted, t.s.desk.Reference())); who != "" {
 		all = append(all, who)
 	}
 	return all

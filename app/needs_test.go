@@ -79,17 +79,26 @@ func checkNeeds(t *testing.T, desk tour, org string) {
 	all, compared := needsIn(desk, list.Set("show", "all").Set("past", "yes")), 0
 	for name, gaps := range needsIn(desk, list.Set("show", "gaps").Set("days", "366")) {
 		compared++
-		tags := uitest.All[*xwidget.Tag](desk.open(gaps.page))
+		page := desk.open(gaps.page)
 		for _, pair := range [][2]xwidget.Cell{{gaps.bed, all[name].bed}, {gaps.pickup, all[name].pickup}} {
 			want, listed := pair[0], pair[1]
 			want.Secondary, listed.Secondary = "", ""
 			expect.Equal(t, listed, want, name)
-			if !slices.ContainsFunc(tags, func(tag *xwidget.Tag) bool { return quiet.Cell(xwidget.TagCell(tag.Tone, tag.Text)) == want }) {
+			if !agreesWith(page, want) {
 				t.Errorf("Gaps says %v of %s, and their page does not", want, name)
 			}
 		}
 	}
 	expect.NotEqual(t, compared, 0, org)
+}
+
+// agreesWith reports whether a page has a cell's status. A cell with a name has a warning unless its status is settled.
+func agreesWith(page fyne.CanvasObject, cell xwidget.Cell) bool {
+	hasName := cell.Tag == "" && strings.Contains(uitest.Said(page), strings.TrimPrefix(cell.Text, "With "))
+	return slices.ContainsFunc(uitest.All[*xwidget.Tag](page), func(tag *xwidget.Tag) bool {
+		status := quiet.Cell(xwidget.TagCell(tag.Tone, tag.Text))
+		return status == cell || hasName && (status.Tag == "") == (cell.Warning == "")
+	})
 }
 
 func checkStatusesFit(t *testing.T, d *desktop) {

@@ -169,7 +169,7 @@ func TestMainJobIsSeenInEveryQuery(t *testing.T) {
 	expect.Equal(t, years[0].Limit, 750000)
 	c.set(date(2027, 1, 4))
 	expect.Equal(t, taskKinds(t, s), []marketplace.TaskKind{ // on the last morning, with her first call and the one after 4 weeks
-		"no_next_home", marketplace.TaskJourneySteps, "rent_has_no_payer", marketplace.TaskMarkLeft, marketplace.TaskJourneySteps,
+		"no_next_home", marketplace.TaskJourneySteps, "rent_has_no_payer", marketplace.TaskJourneySteps, marketplace.TaskMarkLeft,
 	})
 	do(t, s, marketplace.MarkLeft{Booking: b})
 	row := onlyBooking(t, s, marketplace.BookingFilter{})

@@ -34,8 +34,8 @@ func TestARoomThatOnlyFailsOnNoticeIsListedLastIfAskedFor(t *testing.T) {
 	expect.Equal(t, []any{hits[1].Room, hits[1].NoticeDays, hits[1].Findings.Has(fit.TooSoon)}, []any{wary, 2, true})
 	search.Limit = 1
 	expect.Equal(t, found()[0].Room, p.room)
-	search.Dates.From--
-	expect.Len(t, found(), 0, "last night")
+	search.Dates.From, search.Limit = day-1, 0
+	expect.Len(t, found(), 3, "a guest who has moved in needs no notice, and no shortest stay")
 }
 
 func TestAProposalSaysWhenOnlyNoticeIsInTheWay(t *testing.T) {

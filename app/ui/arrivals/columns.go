@@ -47,7 +47,11 @@ func (s *screen) needCell(p *roster.Person, want marketplace.Want) xwidget.Cell 
 		need.Note = ""
 	}
 	need = s.travel.corrected(p, want, need)
-	if name := p.Private.Names[want]; name != "" && need.State != marketplace.ProvisionMissing {
+	name := p.Private.Names[want]
+	if want == marketplace.WantBuddy && name != "" && p.Providers.Buddy.IsZero() { // a lead has only written her down
+		need = marketplace.Provided{State: marketplace.ProvisionToCheck, Label: "Not confirmed"}
+	}
+	if name != "" && need.State != marketplace.ProvisionMissing {
 		return namedCell(name, want, need, p.Providers)
 	}
 	return statusCell(want, need)

@@ -91,7 +91,7 @@ func PrivateOf(who marketplace.Providers, members map[marketplace.ID]string, rec
 		driver = cmp.Or(meeter, record.Taxi)
 	}
 	return Private{Notes: record.Notes(), Names: map[marketplace.Want]string{
-		marketplace.WantBed: members[who.Host], marketplace.WantPickup: driver, marketplace.WantBuddy: members[who.Buddy],
+		marketplace.WantBed: members[who.Host], marketplace.WantPickup: driver, marketplace.WantBuddy: cmp.Or(members[who.Buddy], record.Buddy),
 	}}
 }
 

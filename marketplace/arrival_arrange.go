@@ -25,8 +25,17 @@ func (a *Arrival) ArrangedFor(kind GapKind) bool {
 
 // outdatesTaxi reports whether the landing has changed since transport was last arranged outside Settle.
 func (a *Arrival) outdatesTaxi() bool {
-	hasTaxi := slices.ContainsFunc(a.Arranged, func(x Arrangement) bool { return x.Gap == GapPickup })
-	return hasTaxi && (!a.ArrangedFor(GapPickup) || a.taxiSince < max(a.LandsSince, a.AirportSince))
+	return !a.taxiDay().IsZero() && (!a.ArrangedFor(GapPickup) || a.taxiSince < max(a.LandsSince, a.AirportSince))
+}
+
+// taxiDay returns the day of the landing that such transport was last arranged for, or zero.
+func (a *Arrival) taxiDay() (day Date) {
+	for _, x := range a.Arranged {
+		if x.Gap == GapPickup {
+			day = x.Days.From
+		}
+	}
+	return day
 }
 
 func (a *Arrival) daysOf(kind GapKind) Range {
@@ -74,8 +83,10 @@ func (c Arrange) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	drafts, err := a.sealAnew(v, &ArrivalStep{Arrival: a.ID, Step: step, State: StepNotNeeded, Days: days}, fields)
-	if err == nil && same >= 0 {
-		drafts = append(drafts, Draft{Fact: &ArrivalStep{Arrival: a.ID, Undoes: a.Arranged[same].Said}})
+	for i, x := range a.Arranged {
+		if i == same || c.Gap == GapPickup && x.Gap == GapPickup { // a guest is only met once
+			drafts = append(drafts, Draft{Fact: &ArrivalStep{Arrival: a.ID, Undoes: x.Said}})
+		}
 	}
 	if err == nil && c.Gap == GapPickup {
 		drafts = append(drafts, Draft{Fact: &ArrivalStep{Arrival: a.ID, Step: taxiFor + a.Facts.landingKey()}})

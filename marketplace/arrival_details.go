@@ -75,6 +75,14 @@ func (p *Personal) Meeter() (name, phone string) {
 	return p.MetBy, p.MetByPhone
 }
 
+// Collector returns the name and number of the colleague or taxi firm that is to collect them, as far as they are known.
+func (p *Personal) Collector() (name, phone string) {
+	if name, phone = p.Meeter(); name != "" {
+		return name, phone
+	}
+	return p.Taxi, p.TaxiPhone
+}
+
 // MeeterHasLeft reports whether the colleague who is to meet them has left, or may be someone who is stopped. Only a name
 // is recorded, so nobody has left while any member has that name.
 func (a *Arrival) MeeterHasLeft(v View) (left bool, _ error) {

@@ -152,7 +152,21 @@ func (c DeclineBooking) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	declined := Draft{Subject: r.ID, Fact: &BookingDeclined{Booking: b.ID, Reason: c.Reason}}
-	return slices.Concat([]Draft{declined}, r.answerWith(b, false, now), b.keepPastNights(r.ID, now.Date())), nil
+	drafts := slices.Concat([]Draft{declined}, r.answerWith(b, false, now), b.keepPastNights(r.ID, now.Date()))
+	if c.Reason == ReasonDatesNoLongerFree && r.MayChange(v.System(), v.Actor(), now.Date()) {
+		drafts = append(drafts, r.calendarDrafts(v, r.NightsToBlock(b, now), false)...)
+	}
+	return drafts, nil
+}
+
+// NightsToBlock returns the nights to block when a request is declined because its dates are not available. There are
+// none if the calendar already explains that, as when the host prefers another request.
+func (r *Room) NightsToBlock(request *Booking, now Instant) []Range {
+	explains := func(x Busy) bool { return x.Booking != request.ID && r.withGap(x.Range).Overlaps(request.Dates) }
+	if slices.ContainsFunc(r.Busy(now), explains) {
+		return nil
+	}
+	return request.Dates.Without(Range{MinDate, now.Date()})
 }
 
 // AcceptBooking accepts a request for the host. On the keeper it holds the nights; on another device it writes a
@@ -357,7 +371,7 @@ func (c ReleaseBooking) Decide(v View) ([]Draft, error) {
 	return []Draft{d}, nil
 }
 
-// CancelBooking ends a booking before the arrival.
+// CancelBooking ends a booking before the arrival. The keeper then frees its nights, or blocks them: see [Room.blockDue].
 type CancelBooking struct {
 	Booking ID
 	Side    Side // SideNone means the actor's side
@@ -373,7 +387,8 @@ func (c CancelBooking) Decide(v View) ([]Draft, error) {
 	now := InstantOf(v.Now())
 	if c.Side == SideNone {
 		c.Side = r.SideOf(v.System(), b, v.Actor(), now.Date())
-		if host, _ := r.Sides(v.System(), b, v.Actor(), now.Date()); host && c.Reason.isHosts() {
+		host, _ := r.Sides(v.System(), b, v.Actor(), now.Date())
+		if host && (c.Reason.isHosts() || c.Reason == ReasonDatesNoLongerFree) {
 			c.Side = SideHost // a lead who acts for both sides is passing on the host's message
 		}
 	}

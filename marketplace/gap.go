@@ -62,6 +62,8 @@ type Gap struct {
 	Holds  Span  // when the gap exists, given the deadlines
 	Shows  Span  // when it needs attention
 	Moving bool  // the 2 rooms are a [Gap.PlannedMove]; only queries set it
+
+	Expected Date // the day for which a taxi or colleague was arranged, if the flight has changed since; likewise
 }
 
 // OfPickup reports whether the gap is about who meets the newcomer, not about their bed.

@@ -81,3 +81,11 @@ func MissesLanding(pickup, lands Instant) bool {
 	}
 	return pickup-lands < -landingTolerance || pickup-lands > pickupWindow
 }
+
+// TellDriverBy returns whichever comes next of the real landing and the one in [Gap.Expected], whose time is not kept.
+func (g *Gap) TellDriverBy(lands, now Instant) Instant {
+	if g.Expected >= now.Date() && (g.Expected < lands.Date() || LandedBy(lands) < now) {
+		return LandingOn(g.Expected)
+	}
+	return lands
+}

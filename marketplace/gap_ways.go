@@ -68,6 +68,7 @@ func (g *Gap) candidates(v View, a *Arrival) []Way {
 	case GapPickup:
 		ways := []Way{{Label: "Ask a volunteer", Do: AskVolunteer{Arrival: a.ID, Wanted: OfferPickup}, Open: true}, arranged}
 		if (g.Cause == CauseMoved || g.Cause == CauseGone) && g.About.IsZero() { // a taxi or a colleague
+			arranged.Label = "Update pickup"
 			return []Way{arranged, {Label: "Remove arrangement", Do: Unarrange{Arrival: a.ID, Gap: GapPickup}}}
 		}
 		if g.Cause == CauseMoved {

@@ -401,16 +401,21 @@ func (p *GuestPlan) plainGaps() []Gap {
 // withTaxi asks at once about transport that was arranged outside Settle for an earlier flight, or with a leaver.
 func (p *GuestPlan) withTaxi(gaps []Gap) []Gap {
 	hasDriver := slices.ContainsFunc(p.help(), func(h JourneyPairing) bool { return h.Kind == OfferPickup && !h.Stopped })
-	if p.arrival.Closed || hasDriver || !p.arrival.outdatesTaxi() && !p.meeterLeft {
+	lands, expected := p.arrival.Facts.At, p.arrival.taxiDay()
+	goesInVain := expected != lands.Date() && expected >= p.now.Date() // whoever else is asked, and even once the guest has landed
+	if p.arrival.Closed || hasDriver && !goesInVain || !p.arrival.outdatesTaxi() && !p.meeterLeft {
 		return gaps
 	}
 	cause := CauseMoved
 	if p.meeterLeft {
-		cause = CauseGone
+		cause, expected = CauseGone, 0
 	}
 	gaps = slices.DeleteFunc(gaps, func(g Gap) bool { return g.Kind == GapPickup && (g.Cause == CauseNone || p.meeterLeft) })
-	until := Span{math.MinInt64, LandedBy(p.arrival.Facts.At)}
-	return append(gaps, Gap{Kind: GapPickup, Cause: cause, Holds: until, Shows: until})
+	until := Span{math.MinInt64, LandedBy(lands)}
+	if expected > lands.Date() {
+		until.Until = startOf(expected + 1)
+	}
+	return append(gaps, Gap{Kind: GapPickup, Cause: cause, Holds: until, Shows: until, Expected: expected})
 }
 
 // Misdirected returns a gap for each driver whose own computer or emails give a room that the guest must not use. They

@@ -95,6 +95,7 @@ func (r *Room) KeeperDuties(device DeviceID, now Instant) []Draft {
 	var due []Draft
 	for _, b := range r.Bookings {
 		if d, ok := b.releaseDue(); ok {
+			due = append(due, r.blockDue(b, now.Date())...)
 			due = append(due, Draft{Subject: r.ID, Fact: d})
 		}
 	}
@@ -147,6 +148,16 @@ func (b *Booking) releaseDue() (Fact, bool) {
 		return nil, false
 	}
 	return &KeeperReleased{Booking: b.ID, From: from, Reason: b.Reason.Plain()}, true
+}
+
+// blockDue blocks the nights that a host's side cancelled because they are not available. It goes with their release, so
+// no computer sees them as free, whichever one cancelled.
+func (r *Room) blockDue(b *Booking, today Date) []Draft {
+	nights := Range{max(b.Held.From, today), b.Held.To}
+	if b.State != StateCancelled || b.By != SideHost || b.Reason != ReasonDatesNoLongerFree || nights.Nights() <= 0 {
+		return nil
+	}
+	return []Draft{{Subject: r.ID, Fact: &KeeperBlocked{Ranges: []Range{nights}}}}
 }
 
 // answerDue answers a consent or an agreed change that waits for the keeper. It declines a consent whose nights are

@@ -3,6 +3,8 @@ package marketplace
 import (
 	"cmp"
 	"slices"
+
+	"settle.example/settle/internal/plural"
 )
 
 // MoveRoom makes a listing live, paused or retired. A coordinator can also suspend it with a reason, and lifts a
@@ -44,13 +46,8 @@ func (c MoveRoom) Decide(v View) ([]Draft, error) {
 			return nil, err
 		}
 	case RoomRetired:
-		for _, b := range r.Bookings {
-			hasNightsLeft := b.Dates.To > now.Date() // a departure is often never recorded
-			if hasNightsLeft && b.StateAt(now).In(StateAccepted, StateConfirmed, StateArrived, StateConflict) {
-				return nil, Errorf(Refused, "A guest has a booking from %s, so you cannot stop offering the room yet.", b.WholeStay()).Instead(v,
-					Way{Label: "Pause listing", Say: "Pause the listing to stop new requests.", Do: MoveRoom{Room: r.ID, To: RoomPaused}},
-					Way{Label: "View booking", Say: "You can stop offering the room after the guest has left.", Open: true})
-			}
+		if err := r.refuseWhileBooked(v); err != nil {
+			return nil, err
 		}
 	case RoomDraft, RoomPaused, RoomSuspended, RoomLapsed:
 	}
@@ -59,6 +56,34 @@ func (c MoveRoom) Decide(v View) ([]Draft, error) {
 		fact.Reason = c.Reason
 	}
 	return []Draft{{Subject: r.ID, Fact: fact}}, nil
+}
+
+// refuseWhileBooked names the guests who count on a room that its host wants to stop offering.
+func (r *Room) refuseWhileBooked(v View) error {
+	now := InstantOf(v.Now())
+	var stays []string
+	var ways []Way
+	for _, b := range r.Bookings {
+		hasNightsLeft := b.Dates.To > now.Date() // a departure is often never recorded
+		if !hasNightsLeft || !b.StateAt(now).In(StateAccepted, StateConfirmed, StateArrived, StateConflict) {
+			continue
+		}
+		names, err := b.CurrentNames(v)
+		if err != nil {
+			return err
+		}
+		stays = append(stays, cmp.Or(plural.And(names), "a guest")+" ("+b.WholeStay().String()+")")
+		ways = append(ways, Way{
+			Label: "Cancel booking", Say: "Cancel any booking that the host cannot keep. To keep them and stop new requests, pause the listing.",
+			Do: CancelBooking{Booking: b.ID, Side: SideHost, Reason: ReasonDatesNoLongerFree},
+		})
+	}
+	if len(stays) == 0 {
+		return nil
+	}
+	return Errorf(Refused, "You cannot stop offering the room yet, because it is booked for %s.", plural.And(stays)).Instead(v, append(ways,
+		Way{Label: "Pause listing", Say: "Pause the listing to stop new requests.", Do: MoveRoom{Room: r.ID, To: RoomPaused}},
+		Way{Label: "View booking", Say: "Wait until the guest has left, or agree an earlier leaving date.", Open: true})...)
 }
 
 // ReconfirmRoom says that the listing is still true. It lasts six months.

@@ -49,6 +49,11 @@ func formFor(desk Desk, w marketplace.Way) (ActForm, bool) {
 	return ActForm{}, false
 }
 
+// RecordHotel opens the form for a bed outside Settle.
+func RecordHotel(desk Desk, guest marketplace.ID, nights marketplace.Range) {
+	follow(desk, marketplace.Way{Do: marketplace.Arrange{Arrival: guest, Gap: marketplace.GapBed, Nights: nights}})
+}
+
 func arrangeForm(desk Desk, c marketplace.Arrange) ActForm {
 	field, read := NightsField(desk, c.Nights)
 	address := xwidget.NewTextField("")

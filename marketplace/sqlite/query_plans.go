@@ -155,7 +155,7 @@ func (a *asking) guestsWithOtherPlans(ctx context.Context, only marketplace.ID) 
 	for person := range a.sys.Persons {
 		mayLackMeeter = mayLackMeeter || a.sys.HasLeft(person, 0)
 	}
-	found, err := collect(ctx, a, `SELECT id, 0 FROM arrival v WHERE `+whose+` AND at > ?2 - 86400 AND arranged <> ''
+	found, err := collect(ctx, a, `SELECT id, 0 FROM arrival v WHERE `+whose+` AND `+pickupMayBeAhead+` AND arranged <> ''
 			AND (max(lands_since, airport_since) > 0 OR ?5 AND char(10) || arranged LIKE '%' || char(10) || {gap: pickup} || ' %'
 				OR EXISTS (SELECT 1 FROM gap g WHERE g.arrival = v.arrival AND g.cause = {cause: arranged}))
 		UNION SELECT v.id, v.at FROM (SELECT 1 FROM statement WHERE kind = ?4 LIMIT 1) CROSS JOIN arrival v

@@ -345,6 +345,10 @@ func (r *reader) describePickupGap(t *text, a *marketplace.ArrivalRow, g marketp
 	lands := fmt.Sprintf("They land at %s on %s. ", airportName(a.Airport), a.At.Date().Long()+atTime(a.At))
 	switch g.Cause {
 	case marketplace.CauseMoved:
+		if name, _ := a.Personal.Collector(); name != "" && !g.Expected.IsZero() {
+			return fmt.Sprintf("Tell %s that the flight for %s has changed", name, a.Name),
+				"The pickup was arranged for " + g.Expected.Long() + ". " + lands + phoneTheTaxi(a)
+		}
 		if g.About.IsZero() {
 			return "The pickup for " + a.Name + " was arranged for a different flight", lands + phoneTheTaxi(a)
 		}
@@ -373,9 +377,9 @@ func phoneTheTaxi(a *marketplace.ArrivalRow) string {
 
 // whoCollects names the taxi firm or colleague, with their number.
 func whoCollects(a *marketplace.ArrivalRow) string {
-	name, phone := a.Personal.Meeter()
-	firm := cmp.Or(name, a.Personal.Taxi, "the taxi firm, or whoever is collecting them,")
-	if number := cmp.Or(phone, a.Personal.TaxiPhone); number != "" {
+	name, number := a.Personal.Collector()
+	firm := cmp.Or(name, "the taxi firm, or whoever is collecting them,")
+	if number != "" {
 		firm += " on " + number
 	}
 	return firm
@@ -426,11 +430,11 @@ func BrokenPlan(src Source, arrival marketplace.ID, g marketplace.Gap) marketpla
 	case g.Cause == marketplace.CauseMoved:
 		what = fmt.Sprintf("The booking for %s starts on %s, which does not match their arrival date.", name, from.Long())
 	default:
-		what = fmt.Sprintf("%s now needs another bed. Their booking was for %s.", name, r.BookingRow(g.About).WholeStay())
+		what = name + " now needs another bed."
 	}
-	who := fmt.Sprintf("The recruitment leads at %s will see a reminder to deal with this.", r.OrgName(org))
+	who := fmt.Sprintf("The leads at %s will see a reminder.", r.OrgName(org))
 	if r.responsibleFor(org) {
-		who = "You will see a reminder about this on the Home page."
+		who = "You will see a reminder on Home."
 	}
 	return marketplace.BrokenPlan{Arrival: arrival, Gap: g, Sentence: sentences(what, who)}
 }

@@ -85,10 +85,13 @@ func withTasks(gaps []marketplace.Gap) []marketplace.Gap {
 	return slices.DeleteFunc(slices.Clone(gaps), func(g marketplace.Gap) bool { return g.Cause == marketplace.CauseUnavailable })
 }
 
-// findGapTasks gives each arrival one task, about their worst gap.
+// findGapTasks gives each arrival one task, about their worst gap. A call to their driver is a task of its own.
 func (r *reader) findGapTasks() {
 	for _, p := range r.plansWithGaps() {
 		p.gaps = withTasks(p.gaps)
+		if i := slices.IndexFunc(p.gaps, func(g marketplace.Gap) bool { return !g.Expected.IsZero() }); i >= 0 && r.addDriversCall(p.Landing, p.gaps[i]) {
+			p.gaps = slices.Delete(p.gaps, i, i+1)
+		}
 		if len(p.gaps) == 0 {
 			continue
 		}
@@ -107,6 +110,20 @@ func (r *reader) findGapTasks() {
 		}
 		r.add(t, func() text { return r.gapText(p.Arrival, p.gaps) })
 	}
+}
+
+// addDriversCall asks for a call to a taxi firm or colleague before the earlier of the old and new landings. It reports
+// whether there is anyone to phone.
+func (r *reader) addDriversCall(l taskrows.Landing, g marketplace.Gap) bool {
+	if a := r.ArrivalRow(l.Arrival); a.Personal.MakesOwnWay() {
+		return false
+	}
+	by := g.TellDriverBy(l.At, r.now)
+	r.add(task{
+		kind: marketplace.TaskMeetArrival, about: l.Arrival, arrival: l.Arrival, apart: true,
+		due: marketplace.LandedBy(by), anyTime: marketplace.MayLackTime(by), urgent: by.Date() <= r.today+1,
+	}, func() text { return r.gapText(l.Arrival, []marketplace.Gap{g}) })
+	return true
 }
 
 func misleadsDriver(g marketplace.Gap) bool {

@@ -124,7 +124,7 @@ func (s *screen) stayCards(bed *need) (cards []fyne.CanvasObject) {
 func (s *screen) bookedStay(l *lodging, tag fyne.CanvasObject) []fyne.CanvasObject {
 	b := &l.booking
 	var buttons []fyne.CanvasObject
-	if s.lodgings.isClear && slices.Contains(b.Actions, marketplace.ActPropose) {
+	if s.lodgings.isClear && len(b.Actions) > 0 {
 		buttons = append(buttons, xwidget.NewButton(xwidget.Secondary, "Change", func() { s.desk.Go(ui.ChangeDates(b.Booking, marketplace.Range{})) }))
 	}
 	buttons = append(buttons, xwidget.NewButton(xwidget.Quiet, "View booking", func() { s.desk.Go(ui.ToID(ui.PageBooking, b.Booking)) }))

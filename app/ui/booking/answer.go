@@ -99,11 +99,17 @@ func reasonIn(choose *xwidget.Select, f *xwidget.Field) marketplace.Reason {
 
 func (s *screen) decline() {
 	choose, why := reasonField("Reason", "The leads at both trusts and coordinators will see your reason. It will help them find another room.", declineReasons)
-	s.explainSafety(choose, why, func() marketplace.Side { return marketplace.SideGuest })
+	explainSafety := s.explainSafety(choose, why, func() marketplace.Side { return marketplace.SideGuest })
+	blocks, mayBlock := xwidget.NewText(xwidget.Body, blocksNights), s.b.room.Mine && len(s.b.room.NightsToBlock(&s.b.Fold, s.now())) > 0
+	blocks.Hide()
+	choose.OnChanged = func(xwidget.Option) {
+		blocks.Hidden = !mayBlock || choose.Value() != marketplace.ReasonDatesNoLongerFree.String()
+		explainSafety()
+	}
 	ui.ActForm{
 		Title: "Decline this request?", Verb: "Decline", Destructive: true, Cancel: "Go back", Toast: "You have declined " +
 			"the request, so " + s.lead() + " will look for another room.",
-		Content: []fyne.CanvasObject{listing.Declining(s.guest(), s.today()), why},
+		Content: []fyne.CanvasObject{listing.Declining(s.guest(), s.today()), why, blocks},
 		Command: func() marketplace.Command {
 			return marketplace.DeclineBooking{Booking: s.b.Booking, Reason: reasonIn(choose, why)}
 		},
@@ -125,12 +131,20 @@ func (s *screen) release() {
 func (s *screen) cancel() {
 	choose, why := reasonField("Reason", whoSeesReason, guestReasons)
 	side := s.b.Side
-	explain := s.explainSafety(choose, why, func() marketplace.Side {
+	outcome := xwidget.NewText(xwidget.Body, s.cancelling(side, false))
+	explainSafety := s.explainSafety(choose, why, func() marketplace.Side {
 		if side == marketplace.SideHost {
 			return marketplace.SideGuest
 		}
 		return marketplace.SideHost
 	})
+	explain := func() {
+		if !s.b.Fold.ArrivalOverdue(s.today()) {
+			outcome.SetContent(s.cancelling(side, choose.Value() == marketplace.ReasonDatesNoLongerFree.String()))
+		}
+		explainSafety()
+	}
+	choose.OnChanged = func(xwidget.Option) { explain() }
 	who := xwidget.NewRadioGroup([]xwidget.Option{
 		{Value: marketplace.SideGuest.String(), Label: "The guest or their lead", Note: s.orgs.Name(s.b.GuestOrg)},
 		{Value: marketplace.SideHost.String(), Label: "The host", Note: s.host()},
@@ -144,7 +158,7 @@ func (s *screen) cancel() {
 	})
 	who.SetValue(side.String())
 	choose.SetOptions(reasonOptions(reasonsOf(side)))
-	body := []fyne.CanvasObject{paragraph(s.cancelling())}
+	body := []fyne.CanvasObject{outcome}
 	if host, guest := s.sides(); host && guest {
 		body = append(body, xwidget.NewField("Who is cancelling?", "", who))
 	}
@@ -158,7 +172,7 @@ func (s *screen) cancel() {
 	}
 	if s.b.Fold.ArrivalOverdue(s.today()) {
 		form.Verb = "End booking"
-		form.Content[0] = paragraph(s.withDeposit("If they never moved in, the booking will be cancelled."))
+		outcome.SetContent(s.withDeposit("If they never moved in, the booking will be cancelled."))
 		form.Done = func(marketplace.Receipt) { s.askHowItEnds() }
 	}
 	form.Show(s.desk)
@@ -170,18 +184,9 @@ func (s *screen) askHowItEnds() {
 		if b.State != marketplace.StateArrived || b.Clearance.Stopped { // a stop has its own task, and the host must not hear
 			return
 		}
-		var dismiss func()
-		opens := func(label string, next func()) ui.Verb {
-			return ui.Verb{Text: label, Kind: xwidget.Secondary, Do: func() bool {
-				dismiss()
-				next()
-				return false
-			}}
-		}
-		dismiss = s.desk.Dialog("When does the stay end?",
-			paragraph("The room is still booked until "+b.Dates.To.Long()+". Settle will only show that "+s.guest()+
-				" needs another bed once you record when they leave. The host will see this."),
-			ui.Verb{Text: "Not now", Kind: xwidget.Quiet}, opens("They have left", s.left), opens("Change leaving date", s.change))
+		s.choose("When does the stay end?", "The room is still booked until "+b.Dates.To.Long()+". Settle will only show that "+s.guest()+
+			" needs another bed once you record when they leave. The host will see this.",
+			option{"They have left", s.left}, option{"Change leaving date", s.change})
 	})
 }
 
@@ -197,11 +202,21 @@ func (s *screen) withDeposit(text string) string {
 	return strings.TrimSpace(text + " " + s.b.pay.DepositOnEnding(&s.b.BookingDetail))
 }
 
-// cancelling says what a cancellation means, by how near the first night is.
-func (s *screen) cancelling() string {
-	text := s.withDeposit("The nights will become available for other guests.")
-	if n := int(s.b.Dates.From - s.today()); n >= 0 && n <= 14 && !s.b.Clearance.Stopped {
-		return fmt.Sprintf("The stay starts %s. %s %s", standing.Day(s.today(), s.b.Dates.From), text, s.phoneToo())
+const blocksNights = "These nights will be blocked in the room’s calendar, so that nobody is offered them."
+
+// cancelling says what a cancellation by one side means. unavailable is whether the reason is that the dates are.
+func (s *screen) cancelling(by marketplace.Side, unavailable bool) string {
+	text := "The nights will become available for other guests."
+	if unavailable && s.b.State != marketplace.StateConflict { // which holds none
+		text = blocksNights
+	}
+	text = s.withDeposit(text)
+	if n := int(s.b.Dates.From - s.today()); n < 0 || n > 14 || s.b.Clearance.Stopped {
+		return text
+	}
+	text = fmt.Sprintf("The stay starts %s. %s", standing.Day(s.today(), s.b.Dates.From), text)
+	if by == s.b.Side { // otherwise the user is passing on what the other side has told them
+		text += " " + s.phoneToo()
 	}
 	return text
 }

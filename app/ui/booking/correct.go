@@ -1,6 +1,7 @@
 package booking
 
 import (
+	"cmp"
 	"context"
 
 	"fyne.io/fyne/v2"
@@ -34,7 +35,9 @@ type correctionForm struct {
 	previews  ui.Latest
 	cautions  []string                   // that outcome shows
 	unchanged marketplace.CorrectBooking // the last that would have saved nothing
-	next      marketplace.Command        // runs once the change is saved; may be nil
+	ends      marketplace.Date           // before the change
+	dismiss   func()
+	next      marketplace.Command // runs once the change is saved; may be nil
 }
 
 // change opens at the dates, which are what usually changes.
@@ -67,7 +70,8 @@ func (s *screen) newCorrection(slips []slip) *correctionForm {
 		options = append(options, xwidget.Option{Value: slip.label, Label: slip.label})
 		f.fields = append(f.fields, f.parts[slip.label].fields...)
 	}
-	f.choice = xwidget.NewSelect("Select", options, func(xwidget.Option) { f.chosen() })
+	f.ends = cmp.Or(s.b.LeftOn, s.b.Dates.To)
+	f.choice = f.withEndings(options)
 	f.wrong = xwidget.NewField("What do you want to change?", "", f.choice)
 	f.agreed = xwidget.NewCheckBox("The host has already agreed to this", func(bool) { f.preview() })
 	f.readOut = xwidget.NewCheckBox("I have read this to the host", nil)
@@ -79,7 +83,7 @@ func (f *correctionForm) open(form ui.ActForm) {
 	form.Content, form.Fields = []fyne.CanvasObject{xwidget.Columns(2, 400, look.Space24, questions, f.outcome)}, f.fields
 	form.Box = xwidget.WideBox(look.Space16)
 	form.Cancel, form.Command, form.Done = "Cancel", f.command, f.saved
-	form.Show(f.desk)
+	f.dismiss = form.ShowClosable(f.desk)
 	if dialog, ok := f.desk.Window().Canvas().Overlays().Top().(*xwidget.Dialog); ok {
 		dialog.Grows = true // or the outcome would move the tick box from under the pointer
 		dialog.Refresh()
@@ -108,6 +112,9 @@ func (f *correctionForm) saved(marketplace.Receipt) {
 		}
 		f.desk.Toast(toast, nil)
 	})
+	if f.choice.Value() == datesSlip {
+		f.askWhereNext(f.ends)
+	}
 }
 
 func (f *correctionForm) chosen() {

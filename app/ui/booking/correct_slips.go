@@ -64,6 +64,37 @@ func (s *screen) slips() (all []slip) {
 	return all
 }
 
+// endings returns the ways in which this user can end the stay. Each has its own dialog.
+func (s *screen) endings() (all []option) {
+	offer := func(possible bool, label string, open func()) {
+		if possible {
+			all = append(all, option{label, open})
+		}
+	}
+	offer(s.can(marketplace.ActLeft) && !s.repeats(marketplace.ActLeft), "The guest has left", s.left)
+	offer(s.can(marketplace.ActCancel), "Cancel the booking", s.cancel)
+	offer(s.can(marketplace.ActMove), "Move to another room", s.move)
+	offer(s.b.State.In(agreed...) && s.mayRecordHotel(), "Move to a hotel or family", s.recordHotel)
+	return all
+}
+
+// withEndings returns the list of what to change, with the endings after its first choice.
+func (f *correctionForm) withEndings(options []xwidget.Option) *xwidget.Select {
+	opens := map[string]func(){}
+	for i, ending := range f.endings() {
+		opens[ending.label] = ending.next
+		options = slices.Insert(options, 1+i, xwidget.Option{Value: ending.label, Label: ending.label})
+	}
+	return xwidget.NewSelect("Select", options, func(o xwidget.Option) {
+		if open, isEnding := opens[o.Value]; isEnding {
+			f.dismiss()
+			open()
+			return
+		}
+		f.chosen()
+	})
+}
+
 func (f *correctionForm) nightsField() (*xwidget.Field, func(*marketplace.CorrectBooking, bool) bool) {
 	input := xwidget.NewDateRangeField(nil)
 	input.SetNow(f.desk.Now)

@@ -4,16 +4,14 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/marketplace"
 )
 
 // readGuests takes from the guests' own pages why the room needs checking, and whether they need another.
 func (s *screen) readGuests(ctx context.Context, b *pageData) error {
-	source, ok := s.data.(optional.Arrival)
 	matters := !b.State.Open() || b.Gap.Kind == marketplace.GapMisfit
-	if !ok || !matters || !standing.MayRehouse(&b.BookingDetail, s.desk.Me()) {
+	if !matters || !standing.MayRehouse(&b.BookingDetail, s.desk.Me()) {
 		return nil
 	}
 	isAboutRoom := func(w marketplace.Way) bool {
@@ -21,7 +19,7 @@ func (s *screen) readGuests(ctx context.Context, b *pageData) error {
 	}
 	b.housed = true
 	for _, id := range b.Fold.Guests() {
-		guest, err := source.ArrivalDetail(ctx, id)
+		guest, err := s.data.ArrivalDetail(ctx, id)
 		if code := marketplace.CodeOf(err); err != nil && code != marketplace.NotFound && code != marketplace.NotAllowed {
 			return err
 		}

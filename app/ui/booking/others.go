@@ -100,9 +100,18 @@ func (s *screen) conflictRooms(hits []marketplace.RoomHit, err error) fyne.Canva
 		parts.Add(xwidget.Ruled(c.Rooms(s.desk, len(hits))...))
 	}
 	if guest {
-		parts.Add(xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Search for more rooms", s.find)))
+		parts.Add(s.otherBeds(hits))
 	}
 	return parts
+}
+
+// otherBeds follows a list of rooms.
+func (s *screen) otherBeds(hits []marketplace.RoomHit) fyne.CanvasObject {
+	buttons := xwidget.Flow(look.Space8, xwidget.NewButton(xwidget.Secondary, "Search for more rooms", s.find))
+	if len(hits) == 0 && s.mayRecordHotel() {
+		buttons.Add(xwidget.NewButton(xwidget.Secondary, "Record a hotel", s.recordHotel))
+	}
+	return buttons
 }
 
 // seek asks for other rooms, the best first.
@@ -142,7 +151,7 @@ func (s *screen) alternatives(hits []marketplace.RoomHit, err error) fyne.Canvas
 		parts.Add(s.alternative(h, guest))
 	}
 	if guest {
-		parts.Add(xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Search for more rooms", s.find)))
+		parts.Add(s.otherBeds(hits))
 	}
 	return parts
 }

@@ -61,7 +61,8 @@ func (s *screen) arrived() {
 
 // left asks for the day of leaving, and for a reason if it is early.
 func (s *screen) left() {
-	suggested := min(s.today(), s.b.Dates.To)
+	due := s.b.Dates.To
+	suggested := min(s.today(), due)
 	choose, why := reasonField("Why did they leave early?", whoSeesReason, leaveReasons)
 	s.explainSafety(choose, why, func() marketplace.Side { return marketplace.SideHost })
 	d, on := s.dayField("When did they leave?", "Enter the date they left. The night before this date counts as their last night.", s.b.ArrivedOn, s.today(), suggested)
@@ -84,6 +85,11 @@ func (s *screen) left() {
 				c.Reason = reasonIn(choose, why)
 			}
 			return c
+		},
+		Done: func(marketplace.Receipt) {
+			if choose.Value() != marketplace.ReasonFoundOwnHome.String() {
+				s.askWhereNext(due)
+			}
 		},
 	}.Show(s.desk)
 }

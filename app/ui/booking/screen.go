@@ -25,6 +25,7 @@ import (
 // Data is what the page reads.
 type Data interface {
 	BookingDetail(ctx context.Context, id marketplace.ID) (marketplace.BookingDetail, error)
+	ArrivalDetail(ctx context.Context, id marketplace.ID) (marketplace.ArrivalDetail, error)
 	Bookings(ctx context.Context, f marketplace.BookingFilter) ([]marketplace.BookingRow, error)
 	Thread(ctx context.Context, about marketplace.ID) ([]marketplace.Letter, error)
 	RoomDetail(ctx context.Context, id marketplace.ID) (marketplace.RoomDetail, error)

@@ -179,7 +179,7 @@ func (s *screen) itemActions(it *item) (all actions) {
 	if it.search != nil {
 		s.addSearchActions(&all, it.search)
 	}
-	if it.status == standing.RequestToFollowUp { // that is done on its own page
+	if it.status == standing.RequestToFollowUp && !it.id.IsZero() { // that is done on its own page
 		all.add(xwidget.Quiet, "View details", 'v', s.goes(it.page()))
 	} else if !it.id.IsZero() {
 		all.addRare("View details", 'v', s.goes(it.page()))

@@ -28,8 +28,9 @@ type contact struct {
 }
 
 type contactKey struct {
-	id  marketplace.ID
-	org string
+	id     marketplace.ID
+	org    string
+	driver string // who has no record
 }
 
 func contactOf(a *notice.Agreement) contact {
@@ -115,6 +116,9 @@ func itemsOf(r records, me marketplace.ID, now time.Time) []*item {
 	}
 	for i := range r.pairings {
 		l.addPairing(&r.pairings[i])
+	}
+	for i := range r.outdated {
+		l.addOutdatedPickup(&r.outdated[i])
 	}
 	for i := range r.searches {
 		l.addSearch(&r.searches[i])

@@ -19,6 +19,7 @@ type Data interface {
 	Calls(ctx context.Context) ([]marketplace.CallRow, error)
 	Bookings(ctx context.Context, f marketplace.BookingFilter) ([]marketplace.BookingRow, error)
 	Pairings(ctx context.Context, f marketplace.PairingFilter) ([]marketplace.PairingRow, error)
+	OutdatedPickups(ctx context.Context) ([]marketplace.ArrivalRow, error)
 	Do(ctx context.Context, c marketplace.Command) (marketplace.Receipt, error)
 }
 
@@ -30,6 +31,7 @@ type records struct {
 	pairings []marketplace.PairingRow
 	declined []*item
 	heldUp   []*item
+	outdated []marketplace.ArrivalRow // whose pickup outside Settle is for another flight
 
 	ifYes   map[marketplace.ID]yes
 	private map[marketplace.ID]caution.List // by booking or pairing, the warnings about its people
@@ -65,6 +67,9 @@ func read(ctx context.Context, source notice.Source, now marketplace.Instant) (r
 		return r, err
 	}
 	if r.pairings, err = data.Pairings(ctx, marketplace.PairingFilter{Mine: true, Open: true}); err != nil {
+		return r, err
+	}
+	if r.outdated, err = data.OutdatedPickups(ctx); err != nil {
 		return r, err
 	}
 	if err = data.WithView(ctx, r.readPrivate); err != nil {

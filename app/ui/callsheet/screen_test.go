@@ -41,7 +41,8 @@ type store struct {
 func (s *store) Notices(context.Context, m.ID) ([]notice.Notice, error) {
 	return notice.Of(s.open, s.now), nil
 }
-func (s *store) Calls(context.Context) ([]m.CallRow, error) { return s.calls, nil }
+func (s *store) Calls(context.Context) ([]m.CallRow, error)            { return s.calls, nil }
+func (*store) OutdatedPickups(context.Context) ([]m.ArrivalRow, error) { return nil, nil }
 func (s *store) Bookings(_ context.Context, f m.BookingFilter) ([]m.BookingRow, error) {
 	return map[m.BookingState][]m.BookingRow{
 		m.StateAccepted: s.accepted, m.StateConfirmed: s.confirmed, m.StateDeclined: s.declinedRooms,

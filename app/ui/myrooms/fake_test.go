@@ -27,6 +27,15 @@ func (f *fake) Computers(context.Context) ([]marketplace.ComputerRow, error) {
 	return f.computers, f.err
 }
 
+func (f *fake) BookingDetail(_ context.Context, id marketplace.ID) (d marketplace.BookingDetail, _ error) {
+	for _, b := range f.bookings {
+		if b.Booking == id {
+			d.BookingRow = b
+		}
+	}
+	return d, f.err
+}
+
 func (f *fake) Members(context.Context) ([]marketplace.MemberRow, error) { return f.members, f.err }
 
 func (f *fake) Turns(context.Context, []marketplace.ID) (map[marketplace.ID]marketplace.Turn, error) {

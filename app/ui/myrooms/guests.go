@@ -134,8 +134,8 @@ func readStay(ctx context.Context, data Data, b marketplace.BookingRow) (s stay,
 	if was := s.plan.Untold; was != nil {
 		s.terms, s.Sharers, s.People = was.Terms, plural.And(was.Names), len(was.Names)
 	}
-	if source, ok := data.(bookingSource); ok && b.HasChange {
-		detail, err := source.BookingDetail(ctx, b.Booking)
+	if b.HasChange {
+		detail, err := data.BookingDetail(ctx, b.Booking)
 		s.fold = detail.Fold
 		return s, err
 	}

@@ -33,11 +33,6 @@ type request struct {
 	note, tenancy string
 }
 
-// bookingSource is a [Data] that can read a request's note.
-type bookingSource interface {
-	BookingDetail(ctx context.Context, id marketplace.ID) (marketplace.BookingDetail, error)
-}
-
 // readRequests reads the requests that wait for this host, for one room or all. The first to expire comes first.
 func readRequests(ctx context.Context, data Data, room marketplace.ID, today marketplace.Date) ([]request, error) {
 	rows, err := data.Bookings(ctx, marketplace.BookingFilter{Mine: true, Room: room, States: []marketplace.BookingState{marketplace.StateRequested}, Limit: requestsShown})
@@ -77,11 +72,7 @@ func (b *request) readNotes(ctx context.Context, data Data, today marketplace.Da
 	if b.terms = pay.Rows(payment.ToHost); err != nil {
 		return err
 	}
-	source, ok := data.(bookingSource)
-	if !ok {
-		return nil
-	}
-	detail, err := source.BookingDetail(ctx, b.Booking)
+	detail, err := data.BookingDetail(ctx, b.Booking)
 	b.note = detail.Note
 	return err
 }

@@ -111,6 +111,7 @@ func (s *roomPage) load() {
 		case !s.loaded || !reflect.DeepEqual(k, s.roomData):
 			s.roomData, s.loaded = k, true
 			s.show()
+			s.stopIfAsked()
 		}
 	})
 }
@@ -244,13 +245,14 @@ func (s *roomPage) name() string { return marketplace.RoomName(s.d.Title, s.d.Ho
 func (s *roomPage) moves() []fyne.CanvasObject {
 	d := &s.d
 	title := "“" + s.name() + "”"
-	move := func(to marketplace.RoomState, toast string) func() {
-		return func() { s.desk.Act(marketplace.MoveRoom{Room: d.ID, To: to}, s.desk.Sharing().WithDelay(toast), nil) }
+	publish := func() {
+		s.move(marketplace.RoomLive, "The listing for "+title+" is live. Recruitment leads can now request the room.")
 	}
 	reconfirm := xwidget.NewButton(xwidget.Secondary, "Confirm it is available", func() {
 		s.desk.Act(marketplace.ReconfirmRoom{Room: d.ID}, title+" will appear in searches for the next 6 months.", nil)
 	})
-	retire := xwidget.NewButton(xwidget.Quiet, "Stop offering room", s.retire)
+	retire := xwidget.NewButton(xwidget.Quiet, "Stop offering room", func() { s.withdraw(marketplace.RoomRetired) })
+	pause := xwidget.NewButton(xwidget.Secondary, "Pause listing", func() { s.withdraw(marketplace.RoomPaused) })
 	switch d.StateNow {
 	case marketplace.RoomDraft:
 		if d.WaitsForHost() {
@@ -258,34 +260,25 @@ func (s *roomPage) moves() []fyne.CanvasObject {
 		}
 		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Secondary, "Finish listing", func() { s.desk.Go(ui.ToID(ui.PageListRoom, d.ID).Set("step", "check")) }), retire}
 	case marketplace.RoomLive:
-		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Secondary, "Pause listing", move(marketplace.RoomPaused, "The listing for "+
-			title+" is paused. Nobody can request the room.")), reconfirm, retire}
+		return []fyne.CanvasObject{pause, reconfirm, retire}
 	case marketplace.RoomLapsed:
-		return []fyne.CanvasObject{reconfirm, xwidget.NewButton(xwidget.Secondary, "Pause listing", move(marketplace.RoomPaused, "The listing for "+title+" is paused.")), retire}
+		return []fyne.CanvasObject{reconfirm, pause, retire}
 	case marketplace.RoomPaused:
-		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Secondary, "Publish listing", move(marketplace.RoomLive, "The listing for "+
-			title+" is live. Recruitment leads can now request the room.")), retire}
+		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Secondary, "Publish listing", publish), retire}
 	case marketplace.RoomRetired:
 		if d.Week <= 0 || !d.Facts.Pending && d.Facts.Guards != marketplace.AllGuards { // withdrawn before it was finished
 			return []fyne.CanvasObject{xwidget.NewButton(xwidget.Secondary, "Offer room again", func() {
 				s.desk.Go(ui.ToID(ui.PageListRoom, d.ID).Set("step", "check"))
 			})}
 		}
-		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Secondary, "Offer room again", move(marketplace.RoomLive, "The listing for "+
-			title+" is live. Recruitment leads can now request the room."))}
+		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Secondary, "Offer room again", publish)}
 	case marketplace.RoomSuspended:
 	}
 	return nil
 }
 
-func (s *roomPage) retire() {
-	s.desk.Ask(ui.Question{
-		Title: "Stop offering “" + s.name() + "”?", Body: "The room will no longer appear in searches. " +
-			"Settle will keep its history and income records, and you can offer it again later.",
-		Verb: "Stop offering room", Keep: "Keep offering it", Destructive: true,
-	}, func() {
-		s.desk.Act(marketplace.MoveRoom{Room: s.d.ID, To: marketplace.RoomRetired}, "“"+s.name()+"” is no longer offered.", nil)
-	})
+func (s *roomPage) move(to marketplace.RoomState, toast string) {
+	s.desk.Act(marketplace.MoveRoom{Room: s.d.ID, To: to}, s.desk.Sharing().WithDelay(toast), nil)
 }
 
 // guests lists who stays and who comes, or nothing where nobody does.

@@ -19,6 +19,7 @@ type Data interface {
 	Rooms(ctx context.Context, f marketplace.RoomFilter) ([]marketplace.RoomRow, error)
 	CountRooms(ctx context.Context, f marketplace.RoomFilter) (int, error)
 	RoomDetail(ctx context.Context, id marketplace.ID) (marketplace.RoomDetail, error)
+	BookingDetail(ctx context.Context, id marketplace.ID) (marketplace.BookingDetail, error)
 	Bookings(ctx context.Context, f marketplace.BookingFilter) ([]marketplace.BookingRow, error)
 	Organisations(ctx context.Context) ([]marketplace.OrgRow, error)
 	HostYears(ctx context.Context, person marketplace.ID) ([]marketplace.HostYear, error)

@@ -104,11 +104,10 @@ func readIncome(ctx context.Context, data Data, host marketplace.ID) (got income
 
 // readGuestStay gives the names and leaving date as booked, until a lead has told the host of an early departure.
 func readGuestStay(ctx context.Context, data Data, booking marketplace.ID) (guestStay, error) {
-	source, ok := data.(bookingSource)
-	if !ok || booking.IsZero() {
+	if booking.IsZero() {
 		return guestStay{}, nil
 	}
-	b, err := source.BookingDetail(ctx, booking)
+	b, err := data.BookingDetail(ctx, booking)
 	if err != nil {
 		return guestStay{}, err
 	}

@@ -61,11 +61,12 @@ func (s *screen) showHeader() {
 		s.ask.SetText("Request this room")
 	}
 	s.manage.Hidden, s.change.Hidden = !d.Mine, !d.Mine
+	s.stop.Hidden = !d.Mine || d.State != marketplace.RoomLive && d.State != marketplace.RoomPaused
 	s.header.Title, s.header.Subtitle = s.name(), s.subtitle()
 	if s.sent == nil {
-		s.header.SetActions(s.manage, s.change, s.ask)
+		s.header.SetActions(s.stop, s.manage, s.change, s.ask)
 	} else {
-		s.header.SetActions(s.manage, s.change, s.booking)
+		s.header.SetActions(s.stop, s.manage, s.change, s.booking)
 	}
 	s.page.Refresh()
 }

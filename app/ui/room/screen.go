@@ -44,17 +44,17 @@ type screen struct {
 
 	room, one, request, answers ui.Latest
 
-	page    *fyne.Container
-	header  *xwidget.PageHeader
-	body    *fyne.Container
-	ask     *xwidget.Button
-	change  *xwidget.Button
-	manage  *xwidget.Button
-	booking *xwidget.Button // in the place of ask, after the request
-	gallery *xwidget.Gallery
-	photos  *xwidget.Photos
-	nights  *nights
-	price   *price
+	page         *fyne.Container
+	header       *xwidget.PageHeader
+	body         *fyne.Container
+	ask          *xwidget.Button
+	change       *xwidget.Button
+	manage, stop *xwidget.Button
+	booking      *xwidget.Button // in the place of ask, after the request
+	gallery      *xwidget.Gallery
+	photos       *xwidget.Photos
+	nights       *nights
+	price        *price
 }
 
 // New makes the page of the room that the route names. Its route parameters are arrival, arrive, leave and near.
@@ -66,6 +66,7 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 func (s *screen) Content() fyne.CanvasObject {
 	s.ask = xwidget.NewButton(xwidget.Primary, "Request this room", s.openRequest)
 	s.manage = xwidget.NewButton(xwidget.Quiet, "Calendar and rent", func() { s.desk.Go(ui.ToID(ui.PageMyRooms, s.d.ID)) })
+	s.stop = xwidget.NewButton(xwidget.Quiet, "Stop offering room", func() { s.desk.Go(ui.ToID(ui.PageMyRooms, s.d.ID).Set("do", "stop")) })
 	s.change = xwidget.NewIconButton(xwidget.Secondary, look.IconEdit, "Edit listing", func() { s.desk.Go(ui.ToID(ui.PageListRoom, s.d.ID)) })
 	s.ask.Hide()
 	s.change.Hide()

@@ -1,0 +1,75 @@
+package booking
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"settle.example/settle/app/internal/deskwork"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
+)
+
+// mayRecordHotel is false for guests who share, because each has their own plans.
+func (s *screen) mayRecordHotel() bool {
+	return s.mayRehouse() && s.b.People == 1 && s.remainingStay().Whole()
+}
+
+// recordHotel leaves the booking as it is, because the host would see it end.
+func (s *screen) recordHotel() {
+	s.closeRooms()
+	ui.RecordHotel(s.desk, s.ownGuest(), s.remainingStay().Dates)
+}
+
+// askWhereNext follows a change that may have ended a stay early. was is the day on which it was to end.
+func (s *screen) askWhereNext(was marketplace.Date) {
+	if !s.mayRehouse() || s.isOwnRoom() || s.b.People > 1 { // a host is not shown where a guest went
+		return
+	}
+	id, stay := s.ownGuest(), s.remainingStay()
+	read := func(ctx context.Context) (marketplace.ArrivalDetail, error) { return s.data.ArrivalDetail(ctx, id) }
+	deskwork.Load(s.desk, new(ui.Latest), read, func(guest marketplace.ArrivalDetail) {
+		i := slices.IndexFunc(guest.Bookings, func(b marketplace.BookingRow) bool { return b.Booking == s.id })
+		if i < 0 || guest.Bookings[i].ArrivedOn.IsZero() {
+			return
+		}
+		nights := marketplace.Range{From: cmp.Or(guest.Bookings[i].LeftOn, guest.Bookings[i].Dates.To), To: was}
+		if !nights.Valid() || was <= s.today() || hasBedOn(&guest, nights.From) {
+			return
+		}
+		stay.Dates = marketplace.Range{From: max(nights.From, s.today()), To: was}
+		s.choose("Where is "+guest.Name+" going?", "They have no bed recorded from "+nights.From.Long()+". The host will not see your answer.",
+			option{"Their own home", func() { s.desk.Act(marketplace.RecordOwnHome{Arrival: id}, "Their own home has been recorded.", nil) }},
+			option{"Hotel or family", func() { ui.RecordHotel(s.desk, id, nights) }},
+			option{"Find a room", func() { s.desk.Go(stay.On(ui.To(ui.PageFind))) }})
+	})
+}
+
+// hasBedOn also counts a request, and a record that needs no bed.
+func hasBedOn(guest *marketplace.ArrivalDetail, day marketplace.Date) bool {
+	night := marketplace.Range{From: day, To: day + 1}
+	isBooked := func(b marketplace.BookingRow) bool { return b.State.Open() && b.Dates.Overlaps(night) }
+	isArranged := func(a marketplace.Arrangement) bool { return a.Gap == marketplace.GapBed && a.Days.Overlaps(night) }
+	return guest.Closed || guest.OwnHome || slices.ContainsFunc(guest.Bookings, isBooked) || slices.ContainsFunc(guest.Arranged, isArranged)
+}
+
+// option is an answer that leads to another dialog or page.
+type option struct {
+	label string
+	next  func()
+}
+
+// choose asks a question that can be left until later.
+func (s *screen) choose(title, body string, options ...option) {
+	var dismiss func()
+	verbs := []ui.Verb{{Text: "Not now", Kind: xwidget.Quiet}}
+	for _, o := range options {
+		verbs = append(verbs, ui.Verb{Text: o.label, Kind: xwidget.Secondary, Do: func() bool {
+			dismiss()
+			o.next()
+			return false
+		}})
+	}
+	dismiss = s.desk.Dialog(title, paragraph(body), verbs...)
+}

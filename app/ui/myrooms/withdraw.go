@@ -1,0 +1,188 @@
+package myrooms
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/internal/deskwork"
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/listing"
+	"settle.example/settle/app/ui/standing"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
+)
+
+// stopIfAsked follows "Stop offering room" on the listing's page.
+func (s *roomPage) stopIfAsked() {
+	if s.route.Get("do") == "stop" {
+		s.route = ui.ToID(ui.PageMyRooms, s.d.ID)
+		s.desk.Replace(s.route) // so that Back does not ask again
+		s.withdraw(marketplace.RoomRetired)
+	}
+}
+
+// withdraw pauses or retires the listing, after asking about everyone who counts on the room.
+func (s *roomPage) withdraw(to marketplace.RoomState) {
+	room, today := s.d.Room, marketplace.DateOf(s.desk.Now())
+	busy := room.Busy(marketplace.InstantOf(s.desk.Now()))
+	read := func(ctx context.Context) (guests []*guestQuestion, _ error) {
+		for _, nights := range busy {
+			asked := slices.ContainsFunc(guests, func(q *guestQuestion) bool { return q.Booking == nights.Booking })
+			if asked || nights.Booking.IsZero() || !nights.State.Open() || nights.To <= today {
+				continue
+			}
+			b, err := s.data.BookingDetail(ctx, nights.Booking)
+			if err != nil {
+				return nil, err
+			}
+			guests = append(guests, &guestQuestion{BookingDetail: b, today: today})
+		}
+		return guests, nil
+	}
+	deskwork.Load(s.desk, new(ui.Latest), read, func(guests []*guestQuestion) {
+		switch {
+		case len(guests) > 0:
+			s.askAboutGuests(to, guests)
+		case to == marketplace.RoomPaused:
+			s.move(to, s.paused())
+		default:
+			s.desk.Ask(ui.Question{
+				Title: "Stop offering “" + s.name() + "”?", Body: "The room will no longer appear in searches. " +
+					"Settle will keep its history and income records, and you can offer it again later.",
+				Verb: "Stop offering room", Keep: "Keep offering it", Destructive: true,
+			}, s.retire)
+		}
+	})
+}
+
+func (s *roomPage) retire() {
+	s.move(marketplace.RoomRetired, "“"+s.name()+"” is no longer offered.")
+}
+
+func (s *roomPage) paused() string {
+	return "The listing for “" + s.name() + "” is paused. Nobody can request the room."
+}
+
+// askAboutGuests saves the answers with a pause. It then retires the listing, if that was asked for and nobody is left.
+func (s *roomPage) askAboutGuests(to marketplace.RoomState, guests []*guestQuestion) {
+	form := ui.ActForm{
+		Title: "Stop offering “" + s.name() + "”?", Verb: "Stop offering room", Cancel: "Go back", Destructive: true,
+		Body: "Nobody else will be able to request the room. While it still has a guest, its listing will only be paused.",
+	}
+	if to == marketplace.RoomPaused {
+		form.Title, form.Verb, form.Body = "Pause “"+s.name()+"”?", "Pause listing", "Nobody else will be able to request the room."
+	}
+	host := cmp.Or(s.d.HostName, "the host")
+	if s.d.HostPerson() == s.desk.Me().Person {
+		host = "you"
+	}
+	for _, q := range guests {
+		form.Content = append(form.Content, q.build(s.desk, host))
+		if to == marketplace.RoomPaused {
+			q.answer.SetValue(keepsGuest)
+		}
+	}
+	form.Command = func() marketplace.Command {
+		var all marketplace.Batch
+		for _, q := range guests {
+			all.Commands = append(all.Commands, q.commands()...)
+		}
+		if s.d.State == marketplace.RoomLive {
+			all.Commands = append(all.Commands, marketplace.MoveRoom{Room: s.d.ID, To: marketplace.RoomPaused})
+		}
+		return all
+	}
+	form.Done = func(marketplace.Receipt) {
+		if to == marketplace.RoomRetired && !slices.ContainsFunc(guests, (*guestQuestion).remains) {
+			s.retire()
+		} else {
+			s.desk.Toast(s.paused(), nil)
+		}
+		s.rehouse(guests)
+	}
+	form.Show(s.desk)
+}
+
+// rehouse takes a lead to the search for the first of their guests who has lost the room. Home has the others.
+func (s *roomPage) rehouse(guests []*guestQuestion) {
+	for _, q := range guests {
+		if q.lost.Valid() && standing.MayRehouse(&q.BookingDetail, s.desk.Me()) {
+			stay := listing.Stay{Arrival: q.Arrival, Dates: q.lost, Near: cmp.Or(q.Fold.Facts.Site, q.Outcode), Instead: q.Booking}
+			s.desk.Go(stay.On(ui.To(ui.PageFind)))
+			return
+		}
+	}
+}
+
+const keepsGuest, losesGuest = "yes", "no"
+
+// guestQuestion asks whether a host who is withdrawing can keep one booking or request.
+type guestQuestion struct {
+	marketplace.BookingDetail
+	today marketplace.Date
+	lost  marketplace.Range // the nights that the answer takes away
+
+	answer          *xwidget.RadioGroup
+	day             *xwidget.DateField
+	question, leave *xwidget.Field
+}
+
+// mayLiveThere includes a guest whose arrival nobody has recorded. Cancelling would lose their nights.
+func (q *guestQuestion) mayLiveThere() bool {
+	return q.State == marketplace.StateArrived || q.Fold.ArrivalOverdue(q.today)
+}
+
+func (q *guestQuestion) remains() bool { return !q.lost.Valid() || q.mayLiveThere() }
+
+func (q *guestQuestion) build(desk ui.Desk, host string) fyne.CanvasObject {
+	stage, no := "Booked from ", "No, cancel the booking"
+	switch {
+	case q.mayLiveThere():
+		stage, no = "Their stay is from ", "No, they need to leave earlier"
+	case q.State == marketplace.StateRequested:
+		stage, no = "Requested from ", "No, decline the request"
+	}
+	box := xwidget.VBox(look.Space8)
+	q.answer = xwidget.NewRadioGroup([]xwidget.Option{{Value: keepsGuest, Label: "Yes"}, {Value: losesGuest, Label: no}}, func(o xwidget.Option) {
+		q.leave.Hidden = o.Value == keepsGuest || !q.mayLiveThere()
+		box.Refresh()
+	})
+	q.question = xwidget.NewField("Can "+host+" still have "+standing.Guest(q.BookingRow)+"?", stage+q.WholeStay().String()+".", q.answer)
+	q.day = xwidget.NewDateField(nil)
+	q.day.Now, q.day.Min, q.day.Max = desk.Now, q.today.Time(), (q.Dates.To - 1).Time()
+	q.leave = xwidget.NewField("New leaving date", "", q.day)
+	if q.Side != marketplace.SideGuest {
+		q.leave.Hint = "Their lead will be asked to agree."
+	}
+	q.leave.Hide()
+	box.Objects = []fyne.CanvasObject{q.question, q.leave}
+	return box
+}
+
+// commands sets an error on a field that has no answer.
+func (q *guestQuestion) commands() []marketplace.Command {
+	q.lost = marketplace.Range{}
+	if q.answer.Value() == "" {
+		q.question.SetError("Select an answer.")
+	}
+	if q.answer.Value() != losesGuest {
+		return nil
+	}
+	q.lost = marketplace.Range{From: max(q.Dates.From, q.today), To: q.Dates.To}
+	const why = marketplace.ReasonDatesNoLongerFree
+	switch {
+	case q.mayLiveThere():
+		if q.lost.From = ui.DateIn(q.day); q.lost.From.IsZero() {
+			q.leave.SetError("Enter a date from today, and before " + q.Dates.To.Long() + ".")
+		}
+		shorter := marketplace.Range{To: q.lost.From}
+		return []marketplace.Command{marketplace.CorrectBooking{Booking: q.Booking, Dates: shorter, Agreed: q.Side == marketplace.SideGuest}}
+	case q.State == marketplace.StateRequested:
+		return []marketplace.Command{marketplace.DeclineBooking{Booking: q.Booking, Reason: why}}
+	}
+	return []marketplace.Command{marketplace.CancelBooking{Booking: q.Booking, Side: marketplace.SideHost, Reason: why}}
+}

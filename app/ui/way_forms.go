@@ -49,9 +49,11 @@ func formFor(desk Desk, w marketplace.Way) (ActForm, bool) {
 	return ActForm{}, false
 }
 
-// RecordHotel opens the form for a bed outside Settle.
-func RecordHotel(desk Desk, guest marketplace.ID, nights marketplace.Range) {
-	follow(desk, marketplace.Way{Do: marketplace.Arrange{Arrival: guest, Gap: marketplace.GapBed, Nights: nights}})
+// RecordHotel opens the form for a bed outside Settle. saved may be nil.
+func RecordHotel(desk Desk, guest marketplace.ID, nights marketplace.Range, saved func(marketplace.Receipt)) {
+	form := arrangeForm(desk, marketplace.Arrange{Arrival: guest, Gap: marketplace.GapBed, Nights: nights})
+	form.Done = saved
+	form.Show(desk)
 }
 
 func arrangeForm(desk Desk, c marketplace.Arrange) ActForm {

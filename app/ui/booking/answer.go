@@ -173,19 +173,19 @@ func (s *screen) cancel() {
 	if s.b.Fold.ArrivalOverdue(s.today()) {
 		form.Verb = "End booking"
 		outcome.SetContent(s.withDeposit("If they never moved in, the booking will be cancelled."))
-		form.Done = func(marketplace.Receipt) { s.askHowItEnds() }
+		form.Done = s.askHowItEnds
 	}
 	form.Show(s.desk)
 }
 
-// askHowItEnds follows a cancellation that only recorded the arrival, or nobody would know that the guest needs another bed.
-func (s *screen) askHowItEnds() {
+// askHowItEnds follows a hotel, or a cancellation that only recorded the arrival. Both leave the stay running.
+func (s *screen) askHowItEnds(marketplace.Receipt) {
 	deskwork.Load(s.desk, new(ui.Latest), s.read, func(b pageData) {
 		if b.State != marketplace.StateArrived || b.Clearance.Stopped { // a stop has its own task, and the host must not hear
 			return
 		}
-		s.choose("When does the stay end?", "The room is still booked until "+b.Dates.To.Long()+". Settle will only show that "+s.guest()+
-			" needs another bed once you record when they leave. The host will see this.",
+		s.choose("When does the stay end?", "The room and its rent continue until "+b.Dates.To.Long()+", unless you record when "+s.guest()+
+			" leaves. The host will see this.",
 			option{"They have left", s.left}, option{"Change leaving date", s.change})
 	})
 }

@@ -16,10 +16,10 @@ func (s *screen) mayRecordHotel() bool {
 	return s.mayRehouse() && s.b.People == 1 && s.remainingStay().Whole()
 }
 
-// recordHotel leaves the booking as it is, because the host would see it end.
+// recordHotel only asks about ending the stay, because the host would see that.
 func (s *screen) recordHotel() {
 	s.closeRooms()
-	ui.RecordHotel(s.desk, s.ownGuest(), s.remainingStay().Dates)
+	ui.RecordHotel(s.desk, s.ownGuest(), s.remainingStay().Dates, s.askHowItEnds)
 }
 
 // askWhereNext follows a change that may have ended a stay early. was is the day on which it was to end.
@@ -41,7 +41,7 @@ func (s *screen) askWhereNext(was marketplace.Date) {
 		stay.Dates = marketplace.Range{From: max(nights.From, s.today()), To: was}
 		s.choose("Where is "+guest.Name+" going?", "They have no bed recorded from "+nights.From.Long()+". The host will not see your answer.",
 			option{"Their own home", func() { s.desk.Act(marketplace.RecordOwnHome{Arrival: id}, "Their own home has been recorded.", nil) }},
-			option{"Hotel or family", func() { ui.RecordHotel(s.desk, id, nights) }},
+			option{"Hotel or family", func() { ui.RecordHotel(s.desk, id, nights, nil) }},
 			option{"Find a room", func() { s.desk.Go(stay.On(ui.To(ui.PageFind))) }})
 	})
 }

@@ -77,4 +77,9 @@ func TestAHotelCanBeRecordedForAGuestWhoIsStaying(t *testing.T) {
 	o.Press("Save")
 	expect.Equal(t, guestOf(o, guest).Arranged[0].Days, m.Range{From: o.Today(), To: o.Today() + 21})
 	expect.Equal(t, o.Booking(id).State, m.StateArrived)
+	o.Press("They have left")
+	o.Choose(m.ReasonPlansChanged.Label())
+	o.Press("Record departure")
+	expect.Equal(t, o.Booking(id).State, m.StateEndedEarly)
+	expect.Equal(t, o.Dialog().Closed, true) // she has a bed, so there is nothing to ask
 }

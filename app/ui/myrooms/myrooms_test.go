@@ -237,7 +237,7 @@ func TestAListingIsMoved(t *testing.T) {
 	} {
 		t.Run(tc.press, func(t *testing.T) {
 			f := busy()
-			f.detail.StateNow, f.detail.Bookings = tc.state, nil
+			f.detail.StateNow, f.detail.Busy = tc.state, nil
 			d := start(t, f, single)
 			uitest.Press(t, d, tc.press)
 			expect.Len(t, d.Done, 1)

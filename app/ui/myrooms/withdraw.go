@@ -27,8 +27,7 @@ func (s *roomPage) stopIfAsked() {
 
 // withdraw pauses or retires the listing, after asking about everyone who counts on the room.
 func (s *roomPage) withdraw(to marketplace.RoomState) {
-	room, today := s.d.Room, marketplace.DateOf(s.desk.Now())
-	busy := room.Busy(marketplace.InstantOf(s.desk.Now()))
+	busy, today := s.d.Busy, marketplace.DateOf(s.desk.Now())
 	read := func(ctx context.Context) (guests []*guestQuestion, _ error) {
 		for _, nights := range busy {
 			asked := slices.ContainsFunc(guests, func(q *guestQuestion) bool { return q.Booking == nights.Booking })
@@ -54,14 +53,12 @@ func (s *roomPage) withdraw(to marketplace.RoomState) {
 				Title: "Stop offering “" + s.name() + "”?", Body: "The room will no longer appear in searches. " +
 					"Settle will keep its history and income records, and you can offer it again later.",
 				Verb: "Stop offering room", Keep: "Keep offering it", Destructive: true,
-			}, s.retire)
+			}, func() { s.move(to, s.retired()) })
 		}
 	})
 }
 
-func (s *roomPage) retire() {
-	s.move(marketplace.RoomRetired, "“"+s.name()+"” is no longer offered.")
-}
+func (s *roomPage) retired() string { return "“" + s.name() + "” is no longer offered." }
 
 func (s *roomPage) paused() string {
 	return "The listing for “" + s.name() + "” is paused. Nobody can request the room."
@@ -98,7 +95,8 @@ func (s *roomPage) askAboutGuests(to marketplace.RoomState, guests []*guestQuest
 	}
 	form.Done = func(marketplace.Receipt) {
 		if to == marketplace.RoomRetired && !slices.ContainsFunc(guests, (*guestQuestion).remains) {
-			s.retire()
+			// Its message has no Undo, which would not bring the bookings back.
+			s.desk.Act(marketplace.MoveRoom{Room: s.d.ID, To: to}, "", func(marketplace.Receipt) { s.desk.Toast(s.retired(), nil) })
 		} else {
 			s.desk.Toast(s.paused(), nil)
 		}

@@ -7,8 +7,8 @@ import (
 
 	"settle.example/settle/app/ui/callsheet"
 	"settle.example/settle/app/ui/uitest"
-	scheme "settle.example/settle/app/ui/uitest/office"
 	"settle.example/settle/internal/test/expect"
+	scheme "settle.example/settle/internal/test/office"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/today"
 )

@@ -6,8 +6,8 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/find"
 	"settle.example/settle/app/ui/uitest"
-	"settle.example/settle/app/ui/uitest/office"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/office"
 )
 
 func TestWithNoRoomLeftALeadCanRecordAHotel(t *testing.T) {

@@ -73,6 +73,7 @@ func TestALeadIsToldWhoseRoomTheyHaveChanged(t *testing.T) {
 	for _, button := range []string{"Pause listing", "Stop offering room"} {
 		f := busy()
 		f.detail.StateNow, f.detail.Title, f.detail.HostName = marketplace.RoomLive, "Room, GU2", "Nora Field"
+		f.detail.Busy = nil // or it asks about the guests first
 		d := start(t, f, single)
 		uitest.Press(t, d, button)
 		expect.Contains(t, d.Toasts[0], "“Nora Field’s room, GU2”")

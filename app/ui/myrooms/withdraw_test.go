@@ -6,9 +6,9 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/myrooms"
 	"settle.example/settle/app/ui/uitest"
-	"settle.example/settle/app/ui/uitest/office"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/office"
 	"settle.example/settle/internal/test/storetest"
 	m "settle.example/settle/marketplace"
 )

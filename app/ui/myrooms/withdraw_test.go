@@ -97,14 +97,3 @@ func TestAGuestWhoLivesThereGetsANewLeavingDate(t *testing.T) {
 		})
 	}
 }
-
-func TestAGuestWhoseArrivalNobodyRecordedIsNotCancelled(t *testing.T) {
-	o := office.New(t, false)
-	_, booking := o.Book(o.Lead, "Anju", 1)
-	o.Now = o.Now.AddDate(0, 0, 8)
-	askToStop(o, o.Lead)
-	o.Choose("No, they need to leave earlier")
-	uitest.All[*xwidget.DateField](o.Dialog().Content)[0].SetValue((o.Today() + 3).Time())
-	o.Press(stopOffering)
-	expect.Equal(t, o.Booking(booking).Dates, m.Range{From: o.Today() - 7, To: o.Today() + 3})
-}

@@ -150,3 +150,21 @@ func TestCancellingAStayThatHasBegunAsksWhenItEnds(t *testing.T) {
 	p.until("the arrival is saved", idle)
 	uitest.Wants(t, overlays.Top(), "When does the stay end?", "They have left", "Change leaving date")
 }
+
+func TestAHostWhoWithdrawsKeepsNightsThatNobodyRecorded(t *testing.T) {
+	p := newUnrecordedStay(t, buildSettlectl(t))
+	p.open(ui.ToID(ui.PageMyRooms, p.first).Set("do", "stop"), fyne.NewSize(1280, 800))
+	overlays, idle := p.window.Canvas().Overlays(), func() bool { return !p.work.Busy() }
+	p.until("the guest is asked about", idle)
+	uitest.All[*xwidget.RadioGroup](overlays.Top())[0].SetValue("shorten")
+	uitest.All[*xwidget.DateField](overlays.Top())[0].SetValue((restOfStay.From + 2).Time())
+	p.press("Stop offering room")
+	p.until("the question is shown", idle)
+	uitest.Wants(t, overlays.Top(), "Did Ada Guest move in")
+	uitest.All[*xwidget.RadioGroup](overlays.Top())[0].SetValue("yes")
+	p.press("Stop offering room")
+	p.until("the answers are saved", idle)
+	after, err := p.store.BookingDetail(t.Context(), p.booking)
+	expect.NoError(t, err)
+	expect.Equal(t, m.Range{From: after.ArrivedOn, To: after.Dates.To}, m.Range{From: placingNights.From, To: restOfStay.From + 2})
+}

@@ -108,7 +108,7 @@ func (s *roomPage) askAboutGuests(to marketplace.RoomState, guests []*guestQuest
 // rehouse takes a lead to the search for the first of their guests who has lost the room. Home has the others.
 func (s *roomPage) rehouse(guests []*guestQuestion) {
 	for _, q := range guests {
-		if q.lost.Valid() && standing.MayRehouse(&q.BookingDetail, s.desk.Me()) {
+		if q.answer.Value() != keepsGuest && standing.MayRehouse(&q.BookingDetail, s.desk.Me()) {
 			stay := listing.Stay{Arrival: q.Arrival, Dates: q.lost, Near: cmp.Or(q.Fold.Facts.Site, q.Outcode), Instead: q.Booking}
 			s.desk.Go(stay.On(ui.To(ui.PageFind)))
 			return
@@ -116,40 +116,41 @@ func (s *roomPage) rehouse(guests []*guestQuestion) {
 	}
 }
 
-const keepsGuest, losesGuest = "yes", "no"
+const keepsGuest, shortensStay, endsBooking = "keep", "shorten", "end"
 
 // guestQuestion asks whether a host who is withdrawing can keep one booking or request.
 type guestQuestion struct {
 	marketplace.BookingDetail
 	today marketplace.Date
-	lost  marketplace.Range // the nights that the answer takes away
+	lost  marketplace.Range // the nights that a no takes away
 
 	answer          *xwidget.RadioGroup
 	day             *xwidget.DateField
 	question, leave *xwidget.Field
 }
 
-// mayLiveThere includes a guest whose arrival nobody has recorded. Cancelling would lose their nights.
-func (q *guestQuestion) mayLiveThere() bool {
-	return q.State == marketplace.StateArrived || q.Fold.ArrivalOverdue(q.today)
+func (q *guestQuestion) remains() bool { return q.answer.Value() != endsBooking }
+
+func (q *guestQuestion) options() []xwidget.Option {
+	yes, shorter := xwidget.Option{Value: keepsGuest, Label: "Yes"}, xwidget.Option{Value: shortensStay, Label: "No, they need to leave earlier"}
+	switch {
+	case q.State == marketplace.StateRequested:
+		return []xwidget.Option{yes, {Value: endsBooking, Label: "No, decline the request"}}
+	case q.State == marketplace.StateArrived:
+		return []xwidget.Option{yes, shorter}
+	case q.Fold.ArrivalOverdue(q.today):
+		return []xwidget.Option{yes, shorter, {Value: endsBooking, Label: "No, and they never moved in"}}
+	}
+	return []xwidget.Option{yes, {Value: endsBooking, Label: "No, cancel the booking"}}
 }
 
-func (q *guestQuestion) remains() bool { return !q.lost.Valid() || q.mayLiveThere() }
-
 func (q *guestQuestion) build(desk ui.Desk, host string) fyne.CanvasObject {
-	stage, no := "Booked from ", "No, cancel the booking"
-	switch {
-	case q.mayLiveThere():
-		stage, no = "Their stay is from ", "No, they need to leave earlier"
-	case q.State == marketplace.StateRequested:
-		stage, no = "Requested from ", "No, decline the request"
-	}
 	box := xwidget.VBox(look.Space8)
-	q.answer = xwidget.NewRadioGroup([]xwidget.Option{{Value: keepsGuest, Label: "Yes"}, {Value: losesGuest, Label: no}}, func(o xwidget.Option) {
-		q.leave.Hidden = o.Value == keepsGuest || !q.mayLiveThere()
+	q.answer = xwidget.NewRadioGroup(q.options(), func(o xwidget.Option) {
+		q.leave.Hidden = o.Value != shortensStay
 		box.Refresh()
 	})
-	q.question = xwidget.NewField("Can "+host+" still have "+standing.Guest(q.BookingRow)+"?", stage+q.WholeStay().String()+".", q.answer)
+	q.question = xwidget.NewField("Can "+host+" still have "+standing.Guest(q.BookingRow)+"?", standing.Word(q.State)+": "+q.WholeStay().String(), q.answer)
 	q.day = xwidget.NewDateField(nil)
 	q.day.Now, q.day.Min, q.day.Max = desk.Now, q.today.Time(), (q.Dates.To - 1).Time()
 	q.leave = xwidget.NewField("New leaving date", "", q.day)
@@ -163,17 +164,15 @@ func (q *guestQuestion) build(desk ui.Desk, host string) fyne.CanvasObject {
 
 // commands sets an error on a field that has no answer.
 func (q *guestQuestion) commands() []marketplace.Command {
-	q.lost = marketplace.Range{}
-	if q.answer.Value() == "" {
-		q.question.SetError("Select an answer.")
-	}
-	if q.answer.Value() != losesGuest {
-		return nil
-	}
 	q.lost = marketplace.Range{From: max(q.Dates.From, q.today), To: q.Dates.To}
 	const why = marketplace.ReasonDatesNoLongerFree
-	switch {
-	case q.mayLiveThere():
+	switch answer := q.answer.Value(); {
+	case answer == "":
+		q.question.SetError("Select an answer.")
+		return nil
+	case answer == keepsGuest:
+		return nil
+	case answer == shortensStay:
 		if q.lost.From = ui.DateIn(q.day); q.lost.From.IsZero() {
 			q.leave.SetError("Enter a date from today, and before " + q.Dates.To.Long() + ".")
 		}

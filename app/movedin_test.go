@@ -163,6 +163,8 @@ func TestAHostWhoWithdrawsKeepsNightsThatNobodyRecorded(t *testing.T) {
 	uitest.Wants(t, overlays.Top(), "Did Ada Guest move in")
 	uitest.All[*xwidget.RadioGroup](overlays.Top())[0].SetValue("yes")
 	p.press("Stop offering room")
+	p.until("the missing bed is pointed out", idle)
+	p.press("Continue anyway")
 	p.until("the answers are saved", idle)
 	after, err := p.store.BookingDetail(t.Context(), p.booking)
 	expect.NoError(t, err)

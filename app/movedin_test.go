@@ -156,7 +156,9 @@ func TestAHostWhoWithdrawsKeepsNightsThatNobodyRecorded(t *testing.T) {
 	p.open(ui.ToID(ui.PageMyRooms, p.first).Set("do", "stop"), fyne.NewSize(1280, 800))
 	overlays, idle := p.window.Canvas().Overlays(), func() bool { return !p.work.Busy() }
 	p.until("the guest is asked about", idle)
-	uitest.All[*xwidget.RadioGroup](overlays.Top())[0].SetValue("shorten")
+	answer := uitest.All[*xwidget.RadioGroup](overlays.Top())[0]
+	answer.SetValue("shorten")
+	answer.OnChanged(xwidget.Option{Value: "shorten"})
 	uitest.All[*xwidget.DateField](overlays.Top())[0].SetValue((restOfStay.From + 2).Time())
 	p.press("Stop offering room")
 	p.until("the question is shown", idle)

@@ -39,6 +39,11 @@ func (x *correcting) bookAgain(r *Room, old *Booking) error {
 			return err
 		}
 	}
+	if x.Agreed && old.blocksNights() && r.MayChange(x.batch.System(), x.batch.Actor(), x.now.Date()) {
+		if err := x.batch.decide(OpenDates{Room: r.ID, Ranges: []Range{old.Dates}}); err != nil {
+			return err
+		}
+	}
 	v := released{x.batch, old.ID}
 	drafts, err := x.requestAgain(v, r, old, nights)
 	if err != nil {

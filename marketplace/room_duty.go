@@ -154,10 +154,14 @@ func (b *Booking) releaseDue() (Fact, bool) {
 // no computer sees them as free, whichever one cancelled.
 func (r *Room) blockDue(b *Booking, today Date) []Draft {
 	nights := Range{max(b.Held.From, today), b.Held.To}
-	if b.State != StateCancelled || b.By != SideHost || b.Reason != ReasonDatesNoLongerFree || nights.Nights() <= 0 {
+	if !b.blocksNights() || nights.Nights() <= 0 {
 		return nil
 	}
 	return []Draft{{Subject: r.ID, Fact: &KeeperBlocked{Ranges: []Range{nights}}}}
+}
+
+func (b *Booking) blocksNights() bool {
+	return b.State == StateCancelled && b.By == SideHost && b.Reason == ReasonDatesNoLongerFree && b.Corrected.ReinstatedAs.IsZero()
 }
 
 // answerDue answers a consent or an agreed change that waits for the keeper. It declines a consent whose nights are

@@ -51,7 +51,7 @@ func (c *nightsCmd) Run(e *env) error {
 			return err
 		}
 		if l.Withheld() {
-			e.say("%s A coordinator can add --internal to see every figure.", report.AllWithheld)
+			c.pointToInternal(e, l.WhyWithheld())
 		}
 		if l.Caveats.Unrecorded.Nights > 0 {
 			e.say("To list and record the confirmed stays that are not counted, run %s.", words("arrived"))

@@ -129,7 +129,7 @@ type boardCmd struct {
 
 	SinceStart  bool `xor:"months" help:"Cover every complete month since the first stay."`
 	LastQuarter bool `xor:"months,to" help:"Cover the last quarter that has ended, such as July to September."`
-	Internal    bool `help:"Give exact figures for nights, guests, hosts, rent, approvals, first calls and support. Every page will include a warning. Only coordinators can do this."`
+	Internal    bool `help:"Give exact figures for nights, guests, hosts, rent, approvals, first calls and support. It is for the scheme's managers, and no host should read it. Only coordinators can do this."`
 	documentFlags
 }
 
@@ -167,7 +167,7 @@ func (c *boardCmd) Run(e *env) error {
 		}
 		out := boardOut{Title: r.Title, Period: r.Subtitle, Notes: r.Notes, Internal: r.Internal}
 		if r.Internal {
-			out.Notes = slices.Concat([]string{r.Mark()}, r.Notes)
+			out.Notes = slices.Concat([]string{report.InternalMark}, r.Notes)
 		}
 		for _, s := range r.Sections {
 			if s.Chart != nil && s.Table == nil { // JSON has no charts

@@ -24,7 +24,9 @@ type reportFlags struct {
 	Follow   bool                 `help:"If an organisation has closed or merged, count it under the organisation that replaced it."`
 	Format   string               `enum:"auto,table,csv,json,xlsx,pdf,html" default:"auto" help:"The format: table, csv, json, xlsx, pdf or html. Default: based on the --out file name, or table if there is no file."`
 	Out      string               `placeholder:"FILE" type:"path" help:"Save the report to this file. Required for xlsx and pdf."`
-	Internal bool                 `help:"Show the low figures that are normally hidden to protect privacy. Every page will include a warning. Only coordinators can do this."`
+	Internal bool                 `help:"Show the low figures that are normally hidden to protect privacy. The report is for the scheme's managers, and no host should read it. Only coordinators can do this."`
+
+	isCoordinator bool
 }
 
 // financialYear is typed as the year in which it starts.
@@ -55,7 +57,8 @@ func (c *reportFlags) withHelp(e *env, write func(*sqlite.Store, report.Help) er
 			"Enter a later date for --to.", c.From.Long(), c.To.Long())
 	}
 	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
-		if c.Internal && !me.Roles.Has(marketplace.RoleCoordinator) {
+		c.isCoordinator = me.Roles.Has(marketplace.RoleCoordinator)
+		if c.Internal && !c.isCoordinator {
 			return marketplace.Errorf(marketplace.NotAllowed, "Only a coordinator can see the low figures that are "+
 				"normally hidden to protect privacy. Run the command again without --internal.")
 		}
@@ -77,6 +80,15 @@ func (c *reportFlags) withHelp(e *env, write func(*sqlite.Store, report.Help) er
 			Org: names.Name, Group: ref.StaffGroupLabel, SeveralTrusts: !me.OneTrust,
 		}})
 	})
+}
+
+// pointToInternal follows a report whose figures are all hidden.
+func (c *reportFlags) pointToInternal(e *env, why string) {
+	how := report.AskForInternal
+	if c.isCoordinator {
+		how = "To create one, add --internal."
+	}
+	e.say("%s %s %s", why, report.InternalHasAll, how)
 }
 
 // deliver writes to the file, or to standard output.

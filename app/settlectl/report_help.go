@@ -32,7 +32,7 @@ func (c *helpReportCmd) Run(e *env) error {
 			return c.writeReport(w, h.Report())
 		})
 		if err == nil && c.Out != "" && h.Withheld() {
-			e.say("%s A coordinator can add --internal to see every figure.", report.AllHelpWithheld)
+			c.pointToInternal(e, h.WhyWithheld())
 		}
 		return err
 	})

@@ -39,7 +39,7 @@ func TestAnInternalPaperTellsACarelessSchemeFromACarefulOne(t *testing.T) {
 			expect.Contains(t, pages[0], want)
 		}
 		for _, page := range pages {
-			expect.Contains(t, page, report.InternalMark+" No host should read this.")
+			expect.Contains(t, page, "No host should read this.")
 			expect.Lacks(t, page, "Holt")
 			expect.Lacks(t, page, "Kurian")
 		}

@@ -45,7 +45,7 @@ func WriteCSV(w io.Writer, r Report, o CSV) error {
 				record = append(record, "")
 			}
 			if r.Internal {
-				record = append(record, r.Mark())
+				record = append(record, InternalMark)
 			}
 			out.Row(record)
 		}

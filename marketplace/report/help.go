@@ -3,6 +3,7 @@ package report
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/helpcount"
@@ -19,9 +20,10 @@ const HelpSuppressed = "A star (*) means the help was given to fewer than 8 peop
 	"Some other figures are also hidden, to make it harder to work out the small numbers. " +
 	"The remaining figures for help are rounded to the nearest 5, so they may not add up to the total."
 
-// AllHelpWithheld is what to say of help that is Withheld.
-const AllHelpWithheld = "All the figures are hidden because each one covers fewer than 8 people or only one volunteer. " +
-	"Choose a longer period or fewer groups."
+// WhyWithheld is what to say of help that is Withheld.
+func (h Help) WhyWithheld() string {
+	return strings.TrimSpace("All the figures are hidden because each one covers fewer than 8 people or only one volunteer. " + h.Scope.howToWiden())
+}
 
 // Help is what a report of help given is made of.
 type Help struct {

@@ -46,9 +46,9 @@ func writeHTML(w io.Writer, r Report) error {
 	r = r.withTexts(written.InOrder)
 	return htmlTemplate.Execute(w, struct {
 		Report
-		Byline, PracticeMark, PrivateMark string
-		Wide                              bool
-	}{r, r.byline(), PracticeMark, privateMark, r.Front == 0 && r.maxColumns() > portraitColumns})
+		Byline, InternalMark, PracticeMark, PrivateMark string
+		Wide                                            bool
+	}{r, r.byline(), InternalMark, PracticeMark, privateMark, r.Front == 0 && r.maxColumns() > portraitColumns})
 }
 
 // portraitColumns is how many columns fit in portrait. A wider table prints in landscape, unless the

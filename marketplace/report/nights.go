@@ -2,10 +2,12 @@ package report
 
 import (
 	"cmp"
+	"iter"
 	"maps"
 	"slices"
 	"time"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )
 
@@ -103,9 +105,18 @@ func traceable(r marketplace.NightsRow) Count {
 	return c
 }
 
-// AllWithheld is what to say of a ledger that is Withheld.
-const AllWithheld = "All the figures for this period are hidden because each one covers fewer than 8 people or only one " +
-	"room. Choose a longer period or fewer groups. " + totalNote
+// WhyWithheld is what to say of a ledger that is Withheld.
+func (l Ledger) WhyWithheld() string {
+	return "All the figures are hidden because each one covers fewer than 8 people or only one room. " + l.howToWiden() + totalNote
+}
+
+// howToWiden is empty if the report already covers all dates.
+func (l Ledger) howToWiden() string {
+	if l.From.IsZero() && l.To.IsZero() {
+		return ""
+	}
+	return "A longer period may show more. "
+}
 
 const totalNote = "With 3 or more guests, the whole scheme’s total of nights is shown for all dates, or for 12 months or more."
 
@@ -185,14 +196,17 @@ func Nights(l Ledger) Report {
 			"If the rent includes bills or meals, the rent cap’s extra amounts for these are added to the average. " +
 			"No saving is counted for an imported stay if Settle has no average for its place and time.",
 	}
-	r.Sections = []Section{{Table: t, Paragraphs: l.SavingNotes()}}
+	r.Notes = append(r.Notes, l.SavingNotes()...)
+	r.Sections = []Section{{Table: t}}
 	for _, words := range []string{l.staffHomesSentence(), l.Caveats.Uncounted(l.Internal), l.Caveats.Assumed(l.Internal), l.Late()} {
 		if words != "" {
 			r.Sections[0].Paragraphs = append(r.Sections[0].Paragraphs, words)
 		}
 	}
-	if !l.Internal { // people are rounded also where nothing is withheld
-		r.Notes = append(r.Notes, SuppressionNote, totalNote, CompareNote)
+	if l.Internal {
+		r.Subtitle = l.headline() + " " + r.Subtitle + "."
+	} else { // people are rounded also where nothing is withheld
+		r.Notes = append(r.Notes, SuppressionNote, totalNote, InternalHasAll+" "+AskForInternal, CompareNote)
 	}
 	if l.By == marketplace.ByMonth {
 		r.Sections[0].Chart = l.monthChart(rows)
@@ -200,7 +214,40 @@ func Nights(l Ledger) Report {
 	return r
 }
 
-// monthChart is nil if it would only have stars and zeros.
+// headline gives the exact total, so it is only for an internal report.
+func (l Ledger) headline() string {
+	words := "Total: " + plural.Of(l.Whole.Nights, "night") + " for " + plural.Count(l.Whole.People, "person", "people")
+	if l.Whole.Planned > 0 {
+		words += ", with " + Int(int64(l.Whole.Planned)).String() + " more planned"
+	}
+	return words + "."
+}
+
+// ChartMonths returns the first day of every month that a chart shows, given those that have nights. It covers the
+// period, or up to now if that has no end, but has under a year of empty months at either side.
+func (l Ledger) ChartMonths(withNights iter.Seq[marketplace.Date]) (months []marketplace.Date) {
+	known := slices.Sorted(withNights)
+	if len(known) == 0 {
+		return nil
+	}
+	const mostEmpty = 11
+	first, last := known[0], known[len(known)-1]
+	start := cmp.Or(l.From, first)
+	end := max(last+1, cmp.Or(l.To, marketplace.NewDate(l.Made.In(marketplace.London).Date())+1))
+	for month := addMonths(first, -mostEmpty); month < end && month <= addMonths(last, mostEmpty); month = addMonths(month, 1) {
+		if addMonths(month, 1) > start {
+			months = append(months, month)
+		}
+	}
+	return months
+}
+
+func addMonths(first marketplace.Date, months int) marketplace.Date {
+	return marketplace.DateOf(first.Time().AddDate(0, months, 0))
+}
+
+// monthChart is nil if it would only have stars and zeros. A hidden month keeps its star. An empty one
+// reveals nothing new, because the table has no row for it.
 func (l Ledger) monthChart(rows []NightsRow) *Chart {
 	bars := map[marketplace.Date]Bar{}
 	if l.Internal {
@@ -212,8 +259,11 @@ func (l Ledger) monthChart(rows []NightsRow) *Chart {
 		bars[row.Month] = Bar{Value: row.Published.Nights, Unrecorded: bars[row.Month].Unrecorded}
 	}
 	chart := &Chart{Title: "Nights slept by month", Unit: "nights"}
-	for _, month := range slices.Sorted(maps.Keys(bars)) {
-		bar := bars[month]
+	for _, month := range l.ChartMonths(maps.Keys(bars)) {
+		bar, hasNights := bars[month]
+		if !hasNights {
+			bar.Value = Int(0)
+		}
 		bar.Label = month.Time().Format("Jan 2006")
 		chart.Bars = append(chart.Bars, bar)
 	}

@@ -158,3 +158,23 @@ func TestStaysThatCrossMonthsDoNotHideTheTotalOfPeople(t *testing.T) {
 	_, total, _ := report.Publish([]report.Count{busy, busy, quiet, {People: 1, Nights: 10}}, report.Count{People: 40, Nights: 1300})
 	expect.Equal(t, total.People, report.Int(40))
 }
+
+func TestAChartShowsEmptyMonthsAndKeepsHiddenOnesAsStars(t *testing.T) {
+	l := ledger(false)
+	l.Rows[2].Month = marketplace.NewDate(2026, time.December, 1)
+	l.Rows[2].Nights, l.Whole.Nights = 240, 391
+	l.From, l.To = marketplace.NewDate(2026, time.August, 15), marketplace.NewDate(2027, time.February, 1)
+	var bars []string
+	for _, bar := range report.Nights(l).Sections[0].Chart.Bars {
+		bars = append(bars, bar.Label+" "+bar.Value.String())
+	}
+	expect.Equal(t, bars, []string{"Aug 2026 0", "Sep 2026 *", "Oct 2026 *", "Nov 2026 0", "Dec 2026 240", "Jan 2027 0"})
+
+	l.From, l.To = marketplace.NewDate(2000, time.January, 1), marketplace.NewDate(2090, time.January, 1)
+	expect.Len(t, report.Nights(l).Sections[0].Chart.Bars, 11+4+11)
+}
+
+func TestOnlyAnInternalReportStartsWithTheExactTotal(t *testing.T) {
+	expect.Equal(t, report.Nights(ledger(true)).Subtitle, "Total: 291 nights for 21 people, with 30 more planned. 1 September 2026 to 30 November 2026.")
+	expect.Equal(t, report.Nights(ledger(false)).Subtitle, "1 September 2026 to 30 November 2026")
+}

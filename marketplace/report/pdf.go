@@ -161,7 +161,7 @@ func (p *pdf) marks() {
 		p.font("B", size, colourRed)
 		p.draw(colourRed)
 		p.SetLineWidth(0.4)
-		p.CellFormat(0, height, p.report.Mark(), "1", 0, "C", false, 0, "")
+		p.CellFormat(0, height, InternalMark, "1", 0, "C", false, 0, "")
 	} else if p.report.Private {
 		p.font("B", bodySize, colourQuiet)
 		p.CellFormat(0, height, privateMark, "", 0, "L", false, 0, "")

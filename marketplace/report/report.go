@@ -12,15 +12,13 @@ import (
 )
 
 // InternalMark appears on every page, sheet and row of a report whose small numbers are not suppressed.
-const InternalMark = "Internal: contains small numbers. Do not share."
+const InternalMark = "Internal: for the scheme’s managers. No host should read this."
 
-// Mark returns the warning that every page of an internal report has.
-func (r Report) Mark() string {
-	if r.Private {
-		return InternalMark + " No host should read this."
-	}
-	return InternalMark
-}
+// InternalHasAll tells the reader of a report with stars where the figures are.
+const InternalHasAll = "An internal report has all the figures. It is for the scheme’s managers, and no host should read it."
+
+// AskForInternal follows [InternalHasAll] for someone who may not create one.
+const AskForInternal = "Ask a coordinator if you need one."
 
 // SuppressionNote explains the stars and the rounding of a published report.
 const SuppressionNote = "A star (*) replaces a figure that could identify someone. " +
@@ -56,7 +54,7 @@ type Report struct {
 	From string
 
 	Practice bool // a PDF or web page carries [PracticeMark]
-	Private  bool // a PDF or web page says that it is for a private meeting. If it is internal, its mark warns about hosts instead
+	Private  bool // a PDF or web page says that it is for a private meeting. An internal report has [InternalMark] instead
 	Pages    int  // if above 0, a PDF that would be longer has closer rows, and splits its tables
 }
 

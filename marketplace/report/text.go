@@ -55,7 +55,7 @@ func WriteTable(w io.Writer, r Report) error {
 	}
 	if r.Internal {
 		t.line("")
-		t.line(r.Mark())
+		t.line(InternalMark)
 	}
 	return out.Flush()
 }
@@ -75,7 +75,7 @@ func (t textWriter) underlined(s, with string) {
 
 func (t textWriter) title(r Report) {
 	if r.Internal {
-		t.line(r.Mark())
+		t.line(InternalMark)
 		t.line("")
 	}
 	t.underlined(r.Title, "=")

@@ -128,7 +128,7 @@ func (b *workbook) page(sheet string) {
 	// & begins a code in headers and footers; && is the sign itself.
 	header := "&L" + strings.ReplaceAll(firstRunes(b.report.Title, 80), "&", "&&")
 	if b.report.Internal {
-		header += "&R" + b.report.Mark()
+		header += "&R" + InternalMark
 	}
 	b.do(b.file.SetHeaderFooter(sheet, &excelize.HeaderFooterOptions{OddHeader: header, OddFooter: "&L&A&RPage &P of &N"}))
 }
@@ -189,7 +189,7 @@ func (b *workbook) aboutSheet(styles xlsxStyles) {
 	defer b.page(sheet)
 	add(b.report.Title, styles.title)
 	if b.report.Internal {
-		add(b.report.Mark(), styles.mark)
+		add(InternalMark, styles.mark)
 	}
 	add(b.report.Subtitle, styles.prose)
 	add(b.report.byline(), styles.prose)

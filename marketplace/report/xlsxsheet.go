@@ -69,7 +69,7 @@ func (b *workbook) sheetHead(sheet, heading, caption string, styles xlsxStyles) 
 	b.text(sheet, 1, 2, strings.Join(parts, " · "), styles.plain)
 	b.text(sheet, 1, 3, b.report.byline(), styles.plain)
 	if b.report.Internal {
-		b.text(sheet, 1, 4, b.report.Mark(), styles.mark)
+		b.text(sheet, 1, 4, InternalMark, styles.mark)
 	}
 }
 

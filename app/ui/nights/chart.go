@@ -2,13 +2,12 @@ package nights
 
 import (
 	"maps"
-	"slices"
 
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 )
 
-// drawChart has a bar for each month with any nights, whether they are recorded or not.
+// drawChart has a bar for each month of the period. It includes nights that are not recorded yet.
 func (s *screen) drawChart() {
 	unrecorded, months := s.got.caveats.ByMonth, map[marketplace.Date]marketplace.NightsRow{}
 	for first := range unrecorded {
@@ -21,7 +20,7 @@ func (s *screen) drawChart() {
 	slept := xwidget.Series{Name: "Provided"}
 	pending := xwidget.Series{Name: "Not recorded yet"}
 	planned := xwidget.Series{Name: "Including planned nights"}
-	for _, first := range slices.Sorted(maps.Keys(months)) {
+	for _, first := range s.ledger(true).ChartMonths(maps.Keys(months)) {
 		m := months[first]
 		labels = append(labels, first.Time().Format("Jan 2006"))
 		slept.Values = append(slept.Values, float64(m.Nights))

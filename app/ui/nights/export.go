@@ -50,12 +50,12 @@ func (s *screen) export() {
 	countStars := func(monthlyHelp bool) {
 		words := s.stars(monthlyHelp)
 		stars.Hidden = words == ""
-		stars.SetContent(words)
+		stars.SetContent(words + " A coordinator’s internal report has all the figures.")
 	}
 	countStars(false)
 	monthly := xwidget.NewCheckBox("Show volunteers’ help for each month, not just totals", countStars)
-	internal := xwidget.NewCheckBox("Internal report with all figures (do not share)", nil)
-	if s.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
+	internal := xwidget.NewCheckBox("Internal report with all figures (for managers, not hosts)", nil)
+	if s.isCoordinator() {
 		parts = append(parts, internal)
 	}
 	if s.by == marketplace.ByMonth {
@@ -106,30 +106,35 @@ func (s *screen) stars(monthlyHelp bool) string {
 
 // warn warns, before the file dialog, if every figure would be suppressed.
 func (s *screen) warn(c exportChoice) {
-	withheld, words := s.ledger(c.internal).Withheld(), report.AllWithheld
+	ledger := s.ledger(c.internal)
+	withheld, words := ledger.Withheld(), ledger.WhyWithheld()
 	if s.showsHelp() {
-		withheld, words = exportedHelp(s.helpReport(c.internal), c.monthlyHelp).Withheld(), report.AllHelpWithheld
+		help := exportedHelp(s.helpReport(c.internal), c.monthlyHelp)
+		withheld, words = help.Withheld(), help.WhyWithheld()
 	}
 	if !withheld {
 		s.save(c)
 		return
 	}
-	save := func(label string, internal bool) ui.Verb {
-		return ui.Verb{Text: label, Kind: xwidget.Secondary, Do: func() bool {
+	save := func(kind xwidget.ButtonKind, label string, internal bool) ui.Verb {
+		return ui.Verb{Text: label, Kind: kind, Do: func() bool {
 			c.internal = internal
 			s.save(c)
 			return true
 		}}
 	}
-	verbs := []ui.Verb{{Text: "Back", Kind: xwidget.Primary, Do: func() bool { return true }}, save("Save anyway", c.internal)}
-	if s.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
-		words += " An internal report has all the figures, but you must not share it."
-		verbs = append(verbs, save("Save internal report", true))
+	verbs := []ui.Verb{{Text: "Back", Kind: xwidget.Primary}, save(xwidget.Secondary, "Save anyway", false)}
+	words += "\n\n" + report.InternalHasAll
+	if s.isCoordinator() {
+		verbs[0].Kind = xwidget.Secondary
+		verbs = append(verbs, save(xwidget.Primary, "Save internal report", true))
 	} else {
-		words += " A coordinator can export an internal report with all the figures."
+		words += " " + report.AskForInternal
 	}
 	s.desk.Dialog("All the figures will be hidden", xwidget.NewText(xwidget.Body, words), verbs...)
 }
+
+func (s *screen) isCoordinator() bool { return s.desk.Me().Roles.Has(marketplace.RoleCoordinator) }
 
 func (s *screen) save(c exportChoice) {
 	f, internal := c.format, c.internal

@@ -138,7 +138,7 @@ func fillOrgs(choice *xwidget.Select, prefix string, orgs []marketplace.OrgRow, 
 		options = append(options, xwidget.Option{Value: chosen, Label: prefix + chosen})
 	}
 	for _, o := range orgs {
-		options = append(options, xwidget.Option{Value: o.Code, Label: prefix + orgname.Short(o.NameText), Note: o.Code})
+		options = append(options, xwidget.Option{Value: o.Code, Label: prefix + orgname.Short(o.NameText)})
 	}
 	choice.SetOptions(options)
 	choice.SetValue(chosen)

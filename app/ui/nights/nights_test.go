@@ -257,5 +257,5 @@ func TestUnrecordedNightsAreShownBesideTheFigure(t *testing.T) {
 	uitest.Wants(t, d.Page(), "The leads at Royal Surrey (900 nights)", "Record arrivals")
 	tile := uitest.All[*xwidget.StatTile](d.Page())[0]
 	expect.Equal(t, tile.Figure+" "+tile.Note, "0 and 946 not recorded yet")
-	expect.Equal(t, uitest.All[*xwidget.BarChart](d.Page())[0].Table().Rows, [][]string{{"Oct 2026", "0", "946", "946"}})
+	expect.Equal(t, uitest.All[*xwidget.BarChart](d.Page())[0].Table().Rows, [][]string{{"Oct 2026", "0", "946", "946"}, {"Nov 2026", "0", "0", "0"}})
 }

@@ -261,7 +261,7 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Exports", Body: "Small numbers are hidden in exports. Figures that cover fewer than 8 people, or only " +
 			"one room or volunteer, are replaced with a star. Some other figures are also hidden, to make them harder to " +
 			"work out. Comparing exports whose dates or groups overlap can still reveal them, so check each export " +
-			"against those already shared. A coordinator can export an internal report that shows every figure."},
+			"against those already shared. A coordinator can export an internal report with every figure, for the scheme’s managers."},
 		{Heading: "Organisations that have merged or closed", Body: "Under “More filters”, select “Combine merged organisations” to count a " +
 			"closed organisation’s nights under the organisation that replaced it. This lets you compare figures over time."},
 	}

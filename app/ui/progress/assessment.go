@@ -29,7 +29,7 @@ func (s *screen) assessmentParts() []fyne.CanvasObject {
 		rows = append(rows, s.answerRow(list, standing))
 	}
 	if len(s.cover.People()) > 0 { // the figures beside the answers are exact
-		actions = append(actions, xwidget.NewTag(look.Neutral, "Do not share"))
+		actions = append(actions, xwidget.NewTag(look.Neutral, "For managers, not hosts"))
 	}
 	if s.progress.Leads(s.org) {
 		actions = append(actions, ui.CompactButton(xwidget.Secondary, "Enter answers", func() { s.editAnswers(list) }))

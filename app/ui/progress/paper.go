@@ -29,7 +29,7 @@ func (s *screen) askForPaper() {
 	format.SetValue("pdf")
 	today := marketplace.DateOf(s.desk.Now())
 	dates := selectOf("Let Settle choose", periodChoices(today), s.route.Get("period"))
-	internal := xwidget.NewCheckBox("Internal paper with exact figures (do not share)", nil)
+	internal := xwidget.NewCheckBox("Internal paper with exact figures (for managers, not hosts)", nil)
 	content := xwidget.VBox(look.Space16,
 		muted("The board paper covers every organisation in your system. "+
 			"Its safety figures only cover your own trust, unless you are a coordinator. "+

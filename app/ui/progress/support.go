@@ -117,7 +117,7 @@ func (s *screen) supportParts() []fyne.CanvasObject {
 	if s.cover.Warning != "" {
 		all = append(all, xwidget.NewBanner(xwidget.BannerWarning, "", s.cover.Warning))
 	}
-	top.Add(xwidget.NewTag(look.Neutral, "Do not share"))
+	top.Add(xwidget.NewTag(look.Neutral, "For managers, not hosts"))
 	note := "Figures are exact, and include people who have since left. Low is under 75%. Select a figure to see who missed out."
 	all = append(all, parts.Card(s.supportHead(), s.supportTables(), xwidget.NewText(xwidget.Caption, note)))
 	return append(append(all, s.supportWorkerCards()...), s.folds.New("help", "Help that could be shared", func() fyne.CanvasObject {

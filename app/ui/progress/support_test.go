@@ -51,7 +51,7 @@ func TestAPilotOfTenAsEachRoleSeesIt(t *testing.T) {
 	page := ui.To(ui.PageProgress).Set("period", "quarter")
 
 	open(coordinator, page)
-	uitest.Wants(t, d.Page(), "3 of 10", "Low", "1 of 10", "Do not share", "no welcome call", "Mentor, if wanted")
+	uitest.Wants(t, d.Page(), "3 of 10", "Low", "1 of 10", "For managers, not hosts", "no welcome call", "Mentor, if wanted")
 	uitest.Lacks(t, d.Page(), "Medical support", "All trusts")
 	d.Pick = filepath.Join(t.TempDir(), "paper.html")
 	uitest.Press(t, d, "Create board paper")
@@ -72,10 +72,10 @@ func TestAPilotOfTenAsEachRoleSeesIt(t *testing.T) {
 	doctors := ui.To(ui.PageProgress).Set("view", "assessment").Set("list", "doctors")
 	w.Do(lead, m.TickStep{Arrival: first, Step: "img_welcome", State: m.StepDone})
 	open(coordinator, doctors)
-	uitest.Wants(t, d.Page(), "Recorded as done: 1 of 10", "Do not share")
+	uitest.Wants(t, d.Page(), "Recorded as done: 1 of 10", "For managers, not hosts")
 	open(host, doctors)
 	uitest.Wants(t, d.Page(), "Recorded as done: fewer than 8 of about 10 arrivals")
-	uitest.Lacks(t, d.Page(), "Do not share")
+	uitest.Lacks(t, d.Page(), "For managers, not hosts")
 
 	open(lead, page)
 	uitest.Wants(t, d.Page(), "Mentor, if wanted", "0 of 10 recorded as registered")

@@ -31,9 +31,10 @@ func newOverlays(s *Shell) overlays {
 // layer returns the corner's layer over the window's content.
 func (o *overlays) layer() fyne.CanvasObject { return o.toasts }
 
-// clear closes dialogs before a page change. Toasts stay.
+// clear closes dialogs and old messages before a page change.
 func (o *overlays) clear() {
 	o.visited()
+	o.toasts.TurnPage()
 	xwidget.CloseOverlays(o.canvas())
 }
 
@@ -70,7 +71,7 @@ func (s *Shell) Toast(message string, undo func()) {
 	s.over.toasts.Add(t)
 }
 
-// Fail shows an error until it is closed, as a toast or over the open dialog. It ignores cancellation.
+// Fail shows an error until it is closed or its page is left, as a toast or over the open dialog. It ignores cancellation.
 func (s *Shell) Fail(err error) {
 	if err == nil || errors.Is(err, context.Canceled) {
 		return

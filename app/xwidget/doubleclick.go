@@ -34,6 +34,7 @@ func MergeDoubleClicks(after After) (stop func()) {
 // SecondClick records a click, and reports whether it ends a double click and must be ignored. Every Tapped method
 // starts with it. Keys and screen readers give no position, and always count.
 func SecondClick(ev *fyne.PointEvent) bool {
+	keyboard.presses++
 	if clicks.after == nil || ev == nil || ev == clicks.first || ev.AbsolutePosition.IsZero() {
 		return false
 	}

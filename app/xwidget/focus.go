@@ -141,7 +141,7 @@ func ResetFocus(c fyne.Canvas) {
 	keyboard.onPage, keyboard.heir, keyboard.ancestor = false, nil, nil
 	delete(lastStops, c.Content())
 	if keyboard.toasts != nil {
-		keyboard.toasts.liftTo(0)
+		keyboard.toasts.moveTo(toastPlace{})
 	}
 	keepFocus()
 }

@@ -15,6 +15,7 @@ var keyboard struct {
 	pressing bool
 	onPage   bool    // a key has been pressed since the page opened
 	tabbed   bool    // the last key only moved the focus
+	presses  int     // counts keys and clicks
 	toasts   *Toasts // the layer that last showed one
 	// heir took the focus when its page was built again. Readers know it as ancestor, and so do not repeat it.
 	heir, ancestor any
@@ -49,6 +50,7 @@ func keyDown(ev *fyne.KeyEvent) {
 		desktop.KeyAltLeft, desktop.KeyAltRight, desktop.KeySuperLeft, desktop.KeySuperRight:
 	default:
 		keyboard.onPage = keyboard.canvas != nil
+		keyboard.presses++
 		keyboard.tabbed = ev.Name == fyne.KeyTab
 		useKeyboard(true)
 		forgetClick()

@@ -22,6 +22,7 @@ type toastCard struct {
 	close   func()
 	stop    func()
 	hovered bool
+	presses int // the window's count when it appeared
 
 	background, bar *Surface
 	glyph           *Glyph

@@ -2,60 +2,78 @@ package xwidget
 
 import (
 	"slices"
+	"strings"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
 
 	"settle.example/settle/app/look"
 )
 
-func (b band) overlaps(other band) bool {
-	return b.top < other.top+other.height && other.top < b.top+b.height
+// toastPlace is at the foot or top of the window, so that toasts are never across the middle of a page.
+type toastPlace struct {
+	left float32 // 0 at the right edge, and 1 at the left
+	top  bool
 }
 
-// keepClear moves the toasts off the page's buttons, and off the control that the keyboard is on. They stay still if
-// they can, because the user may be reaching for Undo.
+// toastPlaces has the best first.
+var toastPlaces = []toastPlace{{}, {left: 0.5}, {left: 0.5, top: true}, {left: 1}}
+
+// How much it matters to cover something.
+const (
+	coversNumber = 1
+	coversButton = 10
+	coversMain   = 100
+	coversFocus  = 1000
+)
+
+// obstacle is a part of the page that toasts should not cover.
+type obstacle struct {
+	mapBox
+	harm int
+}
+
+// keepClear moves the toasts off the keyboard's control, buttons, phone numbers and figures. They stay still if no
+// place is better, because the user may be reaching for Undo.
 func (t *Toasts) keepClear() {
 	if len(t.cards) == 0 || slices.ContainsFunc(t.cards, (*toastCard).held) {
 		return
 	}
-	focus := t.focusBeneath()
-	main, others := t.buttonsBeneath()
-	for _, avoid := range [][]band{slices.Concat(focus, main, others), slices.Concat(focus, main), focus} {
-		if lift, found := t.liftClearOf(avoid); found {
-			t.liftTo(lift)
-			return
+	obstacles := append(t.obstacles(), focusObstacle()...)
+	harm := func(place toastPlace) (sum int) {
+		covered := t.boxAt(place)
+		for _, o := range obstacles {
+			if covered.overlaps(o.mapBox) {
+				sum += o.harm
+			}
 		}
+		return sum
 	}
+	t.moveTo(slices.MinFunc(append([]toastPlace{t.place}, toastPlaces...), func(a, b toastPlace) int { return harm(a) - harm(b) }))
 }
 
-func (t *Toasts) liftTo(lift float32) {
-	if lift != t.lift {
-		t.lift = lift
+func (t *Toasts) moveTo(place toastPlace) {
+	if place != t.place {
+		t.place = place
 		t.Refresh()
 	}
 }
 
-// liftClearOf returns the present lift if it covers none of the bands, or else the least that does not.
-func (t *Toasts) liftClearOf(avoid []band) (lift float32, found bool) {
-	foot, height := t.Size().Height-toastEdge(t.Size()), -toastGap
+// boxAt returns what the toasts would cover.
+func (t *Toasts) boxAt(place toastPlace) mapBox {
+	window, edge := t.Size(), toastEdge(t.Size())
+	box := mapBox{w: min(toastWidth, window.Width-2*edge), h: -toastGap}
 	for _, o := range t.parts() {
-		height += o.Size().Height + toastGap
+		box.h += HeightFor(o, box.w) + toastGap
 	}
-	lifts := []float32{t.lift, 0}
-	for _, b := range avoid {
-		lifts = append(lifts, max(0, foot-b.top+toastGap))
+	box.x, box.y = edge+ceil((window.Width-2*edge-box.w)*(1-place.left)), window.Height-edge-box.h
+	if place.top {
+		box.y = min(box.y, look.Space8)
 	}
-	slices.Sort(lifts[1:])
-	for _, lift := range lifts {
-		covered := band{foot - lift - height, height}
-		if covered.top >= 0 && !slices.ContainsFunc(avoid, covered.overlaps) {
-			return lift, true
-		}
-	}
-	return 0, false
+	return box
 }
 
-func (t *Toasts) focusBeneath() []band {
+func focusObstacle() []obstacle {
 	path := pathTo(keyboard.canvas.Focused(), keyboard.canvas.Content())
 	if path == nil || keyboard.unused {
 		return nil
@@ -64,30 +82,44 @@ func (t *Toasts) focusBeneath() []band {
 	for _, o := range path {
 		at = at.Add(o.Position())
 	}
-	if at.X+path[0].Size().Width <= t.cards[0].Position().X {
-		return nil
-	}
 	part := band{0, path[0].Size().Height}
 	if list, ok := path[0].(tall); ok {
 		part = list.cursorBand()
 	}
-	return []band{{at.Y + part.top, part.height}}
+	return []obstacle{{mapBox{at.X, at.Y + part.top, path[0].Size().Width, part.height}, coversFocus}}
 }
 
-// buttonsBeneath returns the heights of the buttons in the toasts' column.
-func (t *Toasts) buttonsBeneath() (main, others []band) {
+func (t *Toasts) obstacles() (all []obstacle) {
 	eachPlaced(keyboard.canvas.Content(), fyne.Position{}, func(o fyne.CanvasObject, at fyne.Position) bool {
-		b, ok := o.(*Button)
-		switch {
-		case !ok, at.X+b.Size().Width <= t.cards[0].Position().X:
-		case b.Kind == Primary:
-			main = append(main, band{at.Y, b.Size().Height})
-		default:
-			others = append(others, band{at.Y, b.Size().Height})
+		if harm := harmOfCovering(o); harm > 0 {
+			all = append(all, obstacle{mapBox{at.X, at.Y, o.Size().Width, o.Size().Height}, harm})
 		}
 		return o != t
 	})
-	return main, others
+	return all
+}
+
+func harmOfCovering(o fyne.CanvasObject) int {
+	var words string
+	switch o := o.(type) {
+	case *Button:
+		if o.Kind == Primary {
+			return coversMain
+		}
+		return coversButton
+	case *NavItem:
+		return coversButton
+	case *Text:
+		words = o.Content
+	case *canvas.Text:
+		words = o.Text
+	case tall: // a list, whose rows usually have figures
+		return coversNumber
+	}
+	if strings.ContainsAny(words, "0123456789") {
+		return coversNumber
+	}
+	return 0
 }
 
 // toastEdge returns the margin between the toasts and the window's edges.

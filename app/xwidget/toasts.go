@@ -36,14 +36,14 @@ const (
 
 var _ fyne.Widget = (*Toasts)(nil)
 
-// Toasts is a layer over the window. It stacks toasts at the bottom right, newest lowest, above pinned objects such as
+// Toasts is a layer over the window. It stacks toasts at its edge, newest lowest, above pinned objects such as
 // a [ProgressPanel]. It takes no focus, and clicks pass through its empty area.
 type Toasts struct {
 	widget.BaseWidget
 	after  After
 	cards  []*toastCard
 	pinned []fyne.CanvasObject
-	lift   float32 // above the corner; see keepClear
+	place  toastPlace // see keepClear
 }
 
 // NewToasts returns an empty layer. RealTime is the usual clock.
@@ -62,7 +62,7 @@ func (t *Toasts) Add(toast Toast) (dismiss func()) {
 		t.remove(t.oldest())
 	}
 	c := newToastCard(toast)
-	c.close = func() { t.remove(c) }
+	c.close, c.presses = func() { t.remove(c) }, keyboard.presses
 	t.cards = append(t.cards, c)
 	t.arm(c)
 	t.Refresh()
@@ -112,15 +112,21 @@ func (t *Toasts) remove(c *toastCard) {
 	}
 	t.cards = slices.Delete(t.cards, i, i+1)
 	if len(t.cards) == 0 {
-		t.lift = 0
+		t.place = toastPlace{}
 	}
 	t.Refresh()
 }
 
-// Clear removes all toasts that can expire.
-func (t *Toasts) Clear() {
+// TurnPage removes the messages about the page that is closing. It keeps any that offers to undo or resume work, and the
+// result of the press that turned the page. An error gets the usual time, because it may only just have appeared.
+func (t *Toasts) TurnPage() {
 	for _, c := range slices.Clone(t.cards) {
-		if !c.toast.Stays {
+		switch {
+		case c.presses == keyboard.presses, c.toast.Action != "" && (c.toast.Stays || !c.toast.NoShortcut):
+		case c.toast.Stays:
+			c.toast.Stays = false
+			t.arm(c)
+		default:
 			t.remove(c)
 		}
 	}
@@ -188,19 +194,12 @@ type toastsRenderer struct {
 
 func (r *toastsRenderer) MinSize() fyne.Size { return fyne.Size{} }
 
-func (r *toastsRenderer) Layout(size fyne.Size) {
-	edge := toastEdge(size)
-	w := min(toastWidth, size.Width-2*edge)
-	y := size.Height - edge
-	for _, o := range slices.Backward(r.objects) {
-		h := HeightFor(o, w)
-		y -= h
-		setBounds(o, size.Width-edge-w, y, w, h)
-		y -= toastGap
-	}
-	lift := max(0, min(r.t.lift, y+toastGap)) // the window may have become lower
+func (r *toastsRenderer) Layout(fyne.Size) {
+	box := r.t.boxAt(r.t.place)
 	for _, o := range r.objects {
-		o.Move(o.Position().SubtractXY(0, lift))
+		h := HeightFor(o, box.w)
+		setBounds(o, box.x, box.y, box.w, h)
+		box.y += h + toastGap
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/test/expect"
 )
 
 // handClock is an After that a test moves on.
@@ -76,9 +77,29 @@ func TestToastsAreThreeAtMost(t *testing.T) {
 	if got, want := toasts.Messages(), []string{"Error", "Two", "Three"}; !slices.Equal(got, want) {
 		t.Errorf("shown %q, want %q", got, want)
 	}
-	toasts.Clear()
-	if got, want := toasts.Messages(), []string{"Error"}; !slices.Equal(got, want) {
-		t.Errorf("after Clear %q, want %q", got, want)
+}
+
+func TestANewPageKeepsOnlyTheMessagesThatAreStillNeeded(t *testing.T) {
+	for name, c := range map[string]struct {
+		toast         xwidget.Toast
+		atOnce, later bool // whether it is still shown
+	}{
+		"news":         {xwidget.Toast{}, false, false},
+		"a saved file": {xwidget.Toast{Action: "Open", NoShortcut: true}, false, false},
+		"undo":         {xwidget.Toast{Action: "Undo"}, true, true},
+		"unsaved work": {xwidget.Toast{Action: "Continue", NoShortcut: true, Stays: true}, true, true},
+		"an error":     {xwidget.Toast{Stays: true}, true, false},
+	} {
+		clock := &handClock{}
+		toasts := xwidget.NewToasts(clock.after)
+		toasts.Add(c.toast)
+		toasts.TurnPage()
+		expect.Len(t, toasts.Messages(), 1, name, "came from the press that turned the page")
+
+		test.Tap(xwidget.NewButton(xwidget.Secondary, "Arrivals", toasts.TurnPage))
+		expect.Equal(t, len(toasts.Messages()) == 1, c.atOnce, name)
+		clock.advance(xwidget.ToastTime)
+		expect.Equal(t, len(toasts.Messages()) == 1, c.later, name)
 	}
 }
 
@@ -208,5 +229,17 @@ func TestToastsKeepClearOfThePagesButtons(t *testing.T) {
 	test.TapCanvas(c, fyne.NewPos(500, 600-24-20))
 	if presses != 1 {
 		t.Error("the toast covers the button")
+	}
+}
+
+func TestToastsLeaveAPhoneNumberAndTheMiddleOfThePageInView(t *testing.T) {
+	number := xwidget.NewText(xwidget.Body, "Phone 07700 900123")
+	foot := xwidget.VBox(0, number, xwidget.NewButton(xwidget.Primary, "They said yes", nil))
+	toasts := xwidget.NewToasts((&handClock{}).after)
+	followed(t, container.NewStack(xwidget.Frame(xwidget.Edges{Bottom: foot}, xwidget.Stack()), toasts), 600)
+	toasts.Add(xwidget.Toast{Message: "2 rooms requested"})
+	cross := findAll[*xwidget.Button](toasts)
+	if at := fyne.CurrentApp().Driver().AbsolutePositionForObject(cross[len(cross)-1]); at.Y > 100 {
+		t.Errorf("the toast is at %v, not at the top", at)
 	}
 }

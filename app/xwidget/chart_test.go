@@ -222,20 +222,25 @@ func TestPicturesOfCharts(t *testing.T) {
 		}})
 }
 
-func TestTheMarksOfAMeterNeverMeet(t *testing.T) {
+func TestTheCapsFigureIsClearOfTheRentAndItsMarker(t *testing.T) {
 	for _, width := range []float32{240, 280, 400, 900} {
-		m := xwidget.NewFairPriceMeter("Guildford", 9600, 11771, 13079)
-		show(t, xwidget.VBox(0, m), width, 300)
-		at := map[string]fyne.CanvasObject{}
-		for _, o := range findAll[*canvas.Text](m) {
-			at[o.Text] = o
-		}
-		lower, higher := at["£117.71"], at["£130.79"]
-		if end := lower.Position().X + lower.Size().Width; end > higher.Position().X {
-			t.Errorf("at %v the cap ends at %v and the average begins at %v", width, end, higher.Position().X)
-		}
-		if end := higher.Position().X + higher.Size().Width; end > width {
-			t.Errorf("at %v the average ends at %v", width, end)
+		for _, price := range []int64{3000, 9600, 11000, 11771, 11800, 20000} {
+			m := xwidget.NewFairPriceMeter("Guildford", price, 11771, 13079)
+			show(t, xwidget.VBox(0, m), width, 300)
+			at := map[string]fyne.CanvasObject{}
+			for _, o := range findAll[*canvas.Text](m) {
+				at[o.Text] = o
+			}
+			left, right := at[xwidget.FormatPounds(price)+" a week"], at["Cap £117.71"]
+			if right.Position().Y >= left.Position().Y+left.Size().Height {
+				t.Errorf("at %v the cap is not beside the rent", width)
+			}
+			if price > 11771 {
+				left, right = right, left
+			}
+			if left.Position().X+left.Size().Width > right.Position().X || right.Position().X+right.Size().Width > width {
+				t.Errorf("at %v, a rent of %d pence and the cap do not fit side by side", width, price)
+			}
 		}
 	}
 }

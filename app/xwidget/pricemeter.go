@@ -96,12 +96,12 @@ func (m *FairPriceMeter) HeightFor(width float32) float32 {
 	return meterHeight + m.sentence.HeightFor(width)
 }
 
-// The meter from above: the price in a bubble, the bar, the marks below it.
+// The meter from above: the price in a bubble and the cap, the bar, the average below it.
 const (
 	meterBubble  float32 = 28
 	meterBar     float32 = 14
 	meterBarTop          = meterBubble + 10
-	meterMarks   float32 = 44
+	meterMarks   float32 = 28
 	meterHeight          = meterBarTop + meterBar + meterMarks + 4
 	meterPointer float32 = 22
 )
@@ -119,20 +119,19 @@ func (m *FairPriceMeter) CreateRenderer() fyne.WidgetRenderer {
 	r.pointer.CornerRadius, r.bubble.CornerRadius = meterPointer/2, look.ControlRadius
 	r.price.Alignment = fyne.TextAlignCenter
 	r.objects = objects{
-		r.fair, r.over, r.filled, r.cap.line, r.average.line, r.pointer, r.bubble, r.price,
-		r.cap.amount, r.cap.name, r.average.amount, r.average.name, m.sentence,
+		r.fair, r.over, r.filled, r.cap.line, r.average.line, r.pointer, r.bubble, r.price, r.cap.words, r.average.words, m.sentence,
 	}
 	r.Refresh()
 	return r
 }
 
 type meterMark struct {
-	line         *canvas.Rectangle
-	amount, name *canvas.Text
+	line  *canvas.Rectangle
+	words *canvas.Text
 }
 
 func newMeterMark() meterMark {
-	return meterMark{canvas.NewRectangle(noColour), newText(look.TextCaption, true), newText(look.TextCaption, false)}
+	return meterMark{canvas.NewRectangle(noColour), newText(look.TextCaption, true)}
 }
 
 type meterRenderer struct {
@@ -158,48 +157,28 @@ func (r *meterRenderer) Layout(size fyne.Size) {
 	price := at(m.Price)
 	setBounds(r.filled, 0, y, price, meterBar)
 	setStrokedBounds(r.pointer, price-meterPointer/2, y+(meterBar-meterPointer)/2, meterPointer, meterPointer)
-	w := ceil(r.price.MinSize().Width) + 16
-	x := max(0, min(size.Width-w, price-w/2))
-	setBounds(r.bubble, x, 0, w, meterBubble)
-	setTextBounds(r.price, x, 0, w, meterBubble)
+	r.layoutAbove(price, limit, size.Width)
 
-	low, high := r.cap, r.average
-	lowAt, highAt := limit, at(m.Average)
-	if highAt < lowAt {
-		low, high, lowAt, highAt = high, low, highAt, lowAt
-	}
-	end := r.layoutMark(high, highAt, lowAt, size.Width)
-	setBounds(low.line, lowAt-1, meterBarTop-4, 2, meterBar+12)
-	r.layoutWords(low, min(lowAt, end), false)
+	average, w := at(m.Average), ceil(r.average.words.MinSize().Width)
+	setBounds(r.average.line, average-1, y, 2, meterBar+8)
+	setTextBounds(r.average.words, max(0, min(size.Width-w, average-w/2)), y+meterBar+8, w, 18)
 	setBounds(m.sentence, 0, meterHeight, size.Width, m.sentence.HeightFor(size.Width))
 }
 
-// layoutMark puts the higher mark's label right of its line if it fits. It returns where the lower label must end to
-// avoid overlap.
-func (r *meterRenderer) layoutMark(k meterMark, at, other, width float32) float32 {
-	setBounds(k.line, at-1, meterBarTop-4, 2, meterBar+12)
-	x := max(0, min(width-k.wordsWidth(), max(at, other+4)))
-	r.layoutWords(k, x, true)
-	if k.line.Hidden {
-		return width
+// layoutAbove puts the price and the cap on opposite sides of the cap's line, so that neither is read as the other.
+func (r *meterRenderer) layoutAbove(price, limit, width float32) {
+	const gap = look.Space4 + 2
+	w, capWidth := ceil(r.price.MinSize().Width)+16, ceil(r.cap.words.MinSize().Width)
+	capX := min(width-capWidth, limit-gap)
+	x := max(0, min(capX-2*gap-w, price-w/2))
+	if r.m.Price > r.m.Cap {
+		x = min(width-w, max(limit+3*gap, capWidth+2*gap, price-w/2))
+		capX = max(0, min(x-gap, limit+2*gap)-gap-capWidth)
 	}
-	return x - look.Space8
-}
-
-// layoutWords starts or ends a mark's label at x.
-func (r *meterRenderer) layoutWords(k meterMark, x float32, begin bool) {
-	w := k.wordsWidth()
-	align := fyne.TextAlignLeading
-	if !begin {
-		x, align = max(0, x-w), fyne.TextAlignTrailing
-	}
-	k.amount.Alignment, k.name.Alignment = align, align
-	setTextBounds(k.amount, x, meterBarTop+meterBar+8, w, 18)
-	setTextBounds(k.name, x, meterBarTop+meterBar+25, w, 18)
-}
-
-func (k meterMark) wordsWidth() float32 {
-	return max(ceil(k.amount.MinSize().Width), ceil(k.name.MinSize().Width))
+	setBounds(r.bubble, x, 0, w, meterBubble)
+	setTextBounds(r.price, x, 0, w, meterBubble)
+	setBounds(r.cap.line, limit-1, meterBubble-look.Space4, 2, meterBarTop+meterBar-meterBubble+look.Space4)
+	setTextBounds(r.cap.words, capX, 0, capWidth, meterBubble)
 }
 
 func (r *meterRenderer) Refresh() {
@@ -216,18 +195,17 @@ func (r *meterRenderer) Refresh() {
 		o.Hidden = noPrice
 	}
 	r.price.Hidden = noPrice
-	r.refreshMark(r.cap, FormatPounds(m.Cap), "cap", m.Cap <= 0)
-	r.refreshMark(r.average, FormatPounds(m.Average), "area average", m.Average <= 0)
+	r.refreshMark(r.cap, "Cap "+FormatPounds(m.Cap), m.Cap <= 0)
+	r.refreshMark(r.average, "Area average "+FormatPounds(m.Average), m.Average <= 0)
 	m.sentence.Content, m.sentence.Color = m.Sentence(), tone.Figure()
 	m.sentence.Refresh()
 	r.Layout(m.Size())
 	canvas.Refresh(m)
 }
 
-func (r *meterRenderer) refreshMark(k meterMark, amount, name string, hidden bool) {
+func (r *meterRenderer) refreshMark(k meterMark, words string, hidden bool) {
 	th := r.m.Theme()
 	paint(k.line, look.Colour(th, look.ColorText), nil, 0)
-	write(k.amount, amount, look.Colour(th, look.ColorText))
-	write(k.name, name, look.Colour(th, look.ColorSecondary))
-	k.line.Hidden, k.amount.Hidden, k.name.Hidden = hidden, hidden, hidden
+	write(k.words, words, look.Colour(th, look.ColorText))
+	k.line.Hidden, k.words.Hidden = hidden, hidden
 }

@@ -22,7 +22,7 @@ func SelectOf(question string, options []xwidget.Option, value, label string, ch
 func TrustOptions(ref *assets.Reference) (all []xwidget.Option) {
 	for _, o := range ref.LocalOrganisations() {
 		if o.Until.IsZero() {
-			all = append(all, xwidget.Option{Value: o.Code, Label: ref.OrganisationName(o.Code), Note: o.Code})
+			all = append(all, xwidget.Option{Value: o.Code, Label: ref.OrganisationName(o.Code)})
 		}
 	}
 	slices.SortFunc(all, func(a, b xwidget.Option) int { return cmp.Compare(a.Label, b.Label) })

@@ -7,6 +7,7 @@ import (
 
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/assets"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
 )
@@ -18,15 +19,17 @@ type Data interface {
 
 // Read returns the members whom [marketplace.NameTeam] accepts for all the arrivals, and whom none of those must avoid.
 // The members at org come first. It fails if the user cannot change the team of one of the arrivals.
-func Read(ctx context.Context, data Data, role marketplace.TeamRole, org string, arrivals ...marketplace.ID) ([]xwidget.Option, error) {
+func Read(
+	ctx context.Context, data Data, ref *assets.Reference, role marketplace.TeamRole, org string, arrivals ...marketplace.ID,
+) ([]xwidget.Option, error) {
 	members, err := data.Members(ctx)
 	source, hasView := data.(safety.Source)
 	if err != nil || !hasView {
-		return standing.Candidates(members, role, org), err
+		return standing.Candidates(ref, members, role, org), err
 	}
 	return safety.ReadAll(ctx, source, func(v marketplace.View) ([]xwidget.Option, error) {
 		able, err := ableFor(v, members, role, arrivals)
-		return standing.Candidates(able, role, org), err
+		return standing.Candidates(ref, able, role, org), err
 	})
 }
 

@@ -175,7 +175,7 @@ func (s *screen) askTeam(role marketplace.TeamRole) {
 	}
 	org, arrival := s.journey.Org, s.journey.Arrival
 	read := func(ctx context.Context) ([]xwidget.Option, error) {
-		return teamchoice.Read(ctx, s.data, role, org, arrival)
+		return teamchoice.Read(ctx, s.data, s.desk.Reference(), role, org, arrival)
 	}
 	deskwork.Load(s.desk, &s.asking, read, func(colleagues []xwidget.Option) {
 		outside, contact := textOf(was.Name), textOf(was.Contact)

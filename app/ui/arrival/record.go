@@ -14,6 +14,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/feature/namedhelp"
+	"settle.example/settle/internal/orgname"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/held"
 	"settle.example/settle/marketplace/pack"
@@ -98,7 +99,8 @@ func (s *screen) chooseDuplicate() {
 			var options []xwidget.Option
 			for i := range rows {
 				if r := &rows[i]; r.Arrival != d.Arrival {
-					options = append(options, xwidget.Option{Value: r.Arrival.String(), Label: r.Name, Note: r.Org + ", " + r.At.Date().Short()})
+					note := r.At.Date().Short() + ", " + orgname.Short(s.desk.Reference().OrganisationName(r.Org))
+					options = append(options, xwidget.Option{Value: r.Arrival.String(), Label: r.Name, Note: note})
 				}
 			}
 			s.askToJoin(options)

@@ -87,7 +87,7 @@ func (s *screen) chooseOthers(to ui.Route) {
 func (s *screen) trusts(chosen string) (options []xwidget.Option) {
 	for _, o := range s.desk.Reference().LocalOrganisations() {
 		if o.Until.IsZero() || o.Code == chosen {
-			options = append(options, xwidget.Option{Value: o.Code, Label: s.trustName(o.Code), Note: o.Code})
+			options = append(options, xwidget.Option{Value: o.Code, Label: s.trustName(o.Code)})
 		}
 	}
 	slices.SortFunc(options, func(a, b xwidget.Option) int { return cmp.Compare(a.Label, b.Label) })

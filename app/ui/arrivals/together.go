@@ -143,7 +143,7 @@ func (s *screen) offerColleagues(member *xwidget.Select, role marketplace.TeamRo
 	}
 	org, arrivals := people[0].Org, roster.IDs(people)
 	read := func(ctx context.Context) ([]xwidget.Option, error) {
-		return teamchoice.Read(ctx, data, role, org, arrivals...)
+		return teamchoice.Read(ctx, data, s.desk.Reference(), role, org, arrivals...)
 	}
 	ui.Load(s.desk.Work(), &s.members, read, func(options []xwidget.Option, err error) {
 		member.SetOptions(options)

@@ -131,7 +131,7 @@ func (s *screen) filters() fyne.CanvasObject {
 	}
 	for _, o := range ref.LocalOrganisations() {
 		if o.Until.IsZero() || o.Code == c.Org {
-			trusts = append(trusts, xwidget.Option{Value: o.Code, Label: ref.OrganisationName(o.Code), Note: o.Code})
+			trusts = append(trusts, xwidget.Option{Value: o.Code, Label: ref.OrganisationName(o.Code)})
 		}
 	}
 	slices.SortFunc(trusts, func(a, b xwidget.Option) int { return cmp.Compare(a.Label, b.Label) })

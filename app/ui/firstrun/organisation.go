@@ -57,7 +57,7 @@ func (o *organisationPart) suggest(typed string) (options []xwidget.Option) {
 	for _, org := range o.ref.Organisations() {
 		names := written.Fold(org.Name + " " + org.Code + " " + org.Type + " " + strings.Join(org.OtherNames, " "))
 		if org.Until.IsZero() && written.Holds(names, typed) {
-			options = append(options, xwidget.Option{Value: org.Code, Label: org.Name, Note: org.Code})
+			options = append(options, xwidget.Option{Value: org.Code, Label: org.Name})
 		}
 	}
 	sortKey := func(o xwidget.Option) string { // names that start with what was typed come first

@@ -396,7 +396,7 @@ func (s *screen) trusts() []xwidget.Option {
 	}
 	for _, o := range s.desk.Reference().LocalOrganisations() {
 		if o.Until.IsZero() {
-			options = append(options, xwidget.Option{Value: o.Code, Label: o.Name, Note: o.Code})
+			options = append(options, xwidget.Option{Value: o.Code, Label: o.Name})
 		}
 	}
 	return options

@@ -90,7 +90,7 @@ func (c *volunteerChoice) load(desk ui.Desk, data Data, loaded func()) {
 	deskwork.Load(desk, &c.latest, read, func(members []marketplace.MemberRow) {
 		options := []xwidget.Option{{Label: "Me"}, {Value: newVolunteer, Label: "A new volunteer"}}
 		for _, m := range members {
-			options = append(options, xwidget.Option{Value: m.Person.ID.String(), Label: m.Name, Note: m.Person.Org})
+			options = append(options, xwidget.Option{Value: m.Person.ID.String(), Label: m.Name, Note: desk.Reference().OrganisationName(m.Person.Org)})
 		}
 		c.members = members
 		c.list.SetOptions(options)

@@ -26,7 +26,7 @@ func (s *screen) addEmployer() {
 	var others []xwidget.Option
 	for _, o := range ref.Organisations() {
 		if o.Until.IsZero() && !ref.InSystem(o.Code) {
-			others = append(others, xwidget.Option{Value: o.Code, Label: o.Name, Note: o.Code})
+			others = append(others, xwidget.Option{Value: o.Code, Label: o.Name})
 		}
 	}
 	slices.SortFunc(others, func(a, b xwidget.Option) int { return strings.Compare(a.Label, b.Label) })

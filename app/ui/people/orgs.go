@@ -36,7 +36,7 @@ func newOrgs(s *screen) *orgs {
 	o := &orgs{s: s}
 	o.grid = xwidget.NewTwoLineGrid([]xwidget.Column[marketplace.OrgRow]{
 		{Title: "Organisation", Flex: 2.6, Cell: func(r marketplace.OrgRow) xwidget.Cell {
-			return xwidget.Cell{Text: nameOfOrg(r), Secondary: r.Code, Bold: true}
+			return xwidget.Cell{Text: nameOfOrg(r), Bold: true}
 		}},
 		{Title: "Type", Flex: 1.3, HideBelow: 800, Text: func(r marketplace.OrgRow) string { return typeOf(r.Type).Label }},
 		{Title: "Status", Flex: 2.1, HideBelow: 480, Cell: func(r marketplace.OrgRow) xwidget.Cell {

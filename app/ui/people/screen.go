@@ -363,7 +363,7 @@ func (s *screen) currentOrgs(was string) []xwidget.Option {
 	var options []xwidget.Option
 	for _, o := range s.all.orgs.Recorded {
 		if o.ValidOn(s.today()) {
-			options = append(options, xwidget.Option{Value: o.Code, Label: o.NameText, Note: o.Code})
+			options = append(options, xwidget.Option{Value: o.Code, Label: o.NameText})
 		}
 	}
 	if was != "" && !slices.ContainsFunc(options, func(o xwidget.Option) bool { return o.Value == was }) {

@@ -5,20 +5,23 @@ import (
 	"strings"
 
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/assets"
+	"settle.example/settle/internal/orgname"
 	"settle.example/settle/marketplace"
 )
 
 // Candidates returns who can be named for a role of an organisation's newcomer, its own people first. Values are ids.
-func Candidates(members []marketplace.MemberRow, role marketplace.TeamRole, org string) []xwidget.Option {
+func Candidates(ref *assets.Reference, members []marketplace.MemberRow, role marketplace.TeamRole, org string) []xwidget.Option {
 	var own, others []xwidget.Option
 	for _, m := range slices.SortedFunc(slices.Values(members), func(x, y marketplace.MemberRow) int { return strings.Compare(x.Name, y.Name) }) {
 		p := m.Person
-		o := xwidget.Option{Value: p.ID.String(), Label: m.Name, Note: p.Org}
+		o := xwidget.Option{Value: p.ID.String(), Label: m.Name}
 		switch {
 		case p.Roles == 0, role == marketplace.TeamLead && !p.Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator):
 		case p.Org == org:
 			own = append(own, o)
 		default:
+			o.Note = orgname.Short(ref.OrganisationName(p.Org))
 			others = append(others, o)
 		}
 	}

@@ -2,7 +2,6 @@ package bookcall
 
 import (
 	"context"
-	"slices"
 	"strings"
 
 	"fyne.io/fyne/v2"
@@ -33,6 +32,7 @@ type call struct {
 	content, script *fyne.Container
 	problem         *xwidget.Banner
 	close           func()
+	isWide          bool // the script has 2 columns
 	busy            bool // so that a second press saves nothing
 }
 
@@ -46,7 +46,11 @@ func newCall(desk ui.Desk, source phonecall.Source, who string) *call {
 
 // present replaces whatever the dialog was showing, so that a screen reader announces the new title.
 func (c *call) present(title string, buttons fyne.CanvasObject, parts ...fyne.CanvasObject) {
-	c.presentIn(xwidget.VBox(look.Space8), title, append(parts, buttons)...)
+	box := xwidget.VBox(look.Space8)
+	if c.isWide {
+		box = xwidget.WideBox(look.Space8)
+	}
+	c.presentIn(box, title, append(parts, buttons)...)
 }
 
 func (c *call) presentIn(box *fyne.Container, title string, parts ...fyne.CanvasObject) {
@@ -65,11 +69,23 @@ func phoneTitle(a *notice.Agreement) string {
 
 func (c *call) showQuestion(n *notice.Notice, cautions caution.List) {
 	c.shown = cautions.Sentences(caution.Read)
-	c.script.Objects = []fyne.CanvasObject{Script(n.Script(c.now())), warnings.Notes(cautions.Notes())}
-	if all := cautions.Warnings().Sentences(caution.Read); len(all) > 0 {
-		warning := xwidget.NewBanner(xwidget.BannerWarning, "For you only", strings.Join(all, "\n"))
-		c.script.Objects = slices.Insert(c.script.Objects, 0, fyne.CanvasObject(warning)) // in view with the answers
+	c.showScript(cautions.Warnings().Sentences(caution.Read), n.Script(c.now()))
+	c.script.Add(warnings.Notes(cautions.Notes()))
+}
+
+// showScript has the warnings first, so that they are in view. Several go beside the script, so that it still fits.
+func (c *call) showScript(all []string, script notice.Script) {
+	c.script.Objects = []fyne.CanvasObject{forYouOnly(all), Script(script)}
+	if c.isWide = len(all) > 1; c.isWide {
+		c.script.Objects = []fyne.CanvasObject{xwidget.Columns(2, 400, look.Space24, xwidget.VBox(0, forYouOnly(all)), Script(script))}
 	}
+}
+
+// forYouOnly gives each warning its own paragraph.
+func forYouOnly(all []string) fyne.CanvasObject {
+	banner := xwidget.NewBanner(xwidget.BannerWarning, "For you only", strings.Join(all, "\n\n"))
+	banner.Hidden = len(all) == 0
+	return banner
 }
 
 // save runs a command. explain adds what is and is not saved to its error.

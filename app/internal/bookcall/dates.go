@@ -3,7 +3,6 @@ package bookcall
 import (
 	"context"
 	"slices"
-	"strings"
 
 	"fyne.io/fyne/v2"
 
@@ -109,9 +108,7 @@ func (c *datesCall) choices(yes *xwidget.Button) fyne.CanvasObject {
 
 func (c *datesCall) choose(choice phonecall.Choice, yes *xwidget.Button) {
 	c.chosen, c.shown = choice, choice.Warnings
-	warning := xwidget.NewBanner(xwidget.BannerWarning, "For you only", strings.Join(choice.Warnings, "\n"))
-	warning.Hidden = len(choice.Warnings) == 0
-	c.script.Objects = []fyne.CanvasObject{warning, Script(choice.Script)}
+	c.showScript(choice.Warnings, choice.Script)
 	switch {
 	case c.MayAnswer:
 	case choice.Keeps:

@@ -2,7 +2,6 @@ package bookcall
 
 import (
 	"slices"
-	"strings"
 
 	"settle.example/settle/app/internal/warnings"
 	"settle.example/settle/app/ui"
@@ -34,7 +33,7 @@ func (s *booking) openPrivateCall(source phonecall.Source) {
 		xwidget.NewText(xwidget.Muted, s.name()+", for "+s.arrival.Name),
 		xwidget.NewText(xwidget.Strong, nights.String()+", "+s.d.Week.Week()),
 		xwidget.NewText(xwidget.Body, "Ask the host to keep these nights free, and not to tell anyone where the guest is."),
-		xwidget.NewBanner(xwidget.BannerWarning, "For you only", strings.Join(s.privateCautions(nights), "\n")),
+		forYouOnly(s.privateCautions(nights)),
 		warnings.Notes(s.warnings.Notes))
 }
 

@@ -136,7 +136,7 @@ func (f *request) showCost() {
 	if found.Has(fit.Traceable) {
 		heading = "This booking could be traced"
 	}
-	f.caution.Set(xwidget.BannerWarning, heading, strings.Join(f.ofGuests, " "))
+	f.caution.Set(xwidget.BannerWarning, heading, strings.Join(f.ofGuests, "\n\n"))
 	f.caution.Hidden = len(f.ofGuests) == 0
 	f.noted.Hidden = f.s.hasBegun(nights)
 	f.sooner.Hidden = !found.Has(fit.TooSoon)

@@ -1,7 +1,6 @@
 package app
 
 import (
-	"path/filepath"
 	"testing"
 
 	"settle.example/settle/app/ui"
@@ -36,11 +35,10 @@ func TestAPackIsSavedAndMarkedWithTheLastConfirmation(t *testing.T) {
 	desk.Person, desk.Time = d.shell.Me(), d.o.Now
 	desk.Do = func(c m.Command) (m.Receipt, error) { return d.store.Do(t.Context(), c) }
 	save := func() {
-		desk.Pick, desk.Dialogs = t.TempDir(), nil
+		desk.Dialogs = nil
 		desk.open(ui.To(ui.PageCallSheet).Set("text", "meera"))
 		uitest.Press(t, desk.Desk, "Save 1 email and 1 pack")
-		files, _ := filepath.Glob(filepath.Join(desk.Pick, "*.eml"))
-		expect.Len(t, files, 2)
+		expect.Len(t, desk.Drafts("*.eml"), 2)
 		expect.Equal(t, isSent(), false, "saving is not sending")
 	}
 
@@ -60,6 +58,7 @@ func TestAPackIsSavedAndMarkedWithTheLastConfirmation(t *testing.T) {
 	save()
 	desk.Dialogs[0].Verbs[1].Do()
 	expect.Equal(t, isSent(), true)
+	expect.Len(t, desk.Drafts("*"), 0)
 	uitest.Lacks(t, desk.open(ui.To(ui.PageCallSheet).Set("text", "meera")), "Save 1 email")
 }
 
@@ -72,17 +71,14 @@ func TestAnEmailedPackStaysOnlyUntilItIsNotNeeded(t *testing.T) {
 			d, source, guest := addedGuest(t)
 			_, err := source.Do(t.Context(), m.EditPersonal{Arrival: guest.ID, Edit: func(p *m.Personal) { p.Email = "ancy@example.org" }})
 			expect.NoError(t, err)
-			drafts := func() []string {
-				files, _ := filepath.Glob(filepath.Join(source.Dir(), "outbox", "*", "*.eml"))
-				return files
-			}
+			d.Data = source.Dir()
 			d.Put(packscreen.New(d, source, ui.ToID(ui.PagePack, guest.ID)))
 			uitest.Press(t, d, "Email pack")
 			uitest.Wants(t, d.Page(), "Ready to send", "Open folder")
-			expect.Len(t, drafts(), 1)
+			expect.Len(t, d.Drafts("*.eml"), 1)
 			_, err = source.Do(t.Context(), ends(guest.ID))
 			expect.NoError(t, err)
-			expect.Len(t, drafts(), 0)
+			expect.Len(t, d.Drafts("*.eml"), 0)
 		})
 	}
 }

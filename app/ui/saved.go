@@ -1,6 +1,8 @@
 package ui
 
 import (
+	"path/filepath"
+
 	"settle.example/settle/app/internal/launch"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
@@ -13,7 +15,11 @@ func Saved(desk Desk, message, path string) {
 		desk.Toast(message, nil)
 		return
 	}
-	shell.over.toasts.Add(xwidget.Toast{Kind: xwidget.BannerSuccess, Message: message, Action: "Open", NoShortcut: true, OnAction: func() { OpenSaved(desk, path) }})
+	button := "Open"
+	if filepath.Ext(path) == "" {
+		button = "Open folder"
+	}
+	shell.over.toasts.Add(xwidget.Toast{Kind: xwidget.BannerSuccess, Message: message, Action: button, NoShortcut: true, OnAction: func() { OpenSaved(desk, path) }})
 }
 
 // OpenSaved opens a file or folder in its usual program.

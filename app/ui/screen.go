@@ -86,6 +86,8 @@ type Desk interface {
 	// Open shows a file dialog to read one; Save to write one, with a suggested name.
 	Open(title string, extensions []string, chosen func(path string))
 	Save(title, name string, chosen func(path string))
+	// DataFolder is where the store is kept.
+	DataFolder() string
 	// Setting and SetSetting keep a preference of this machine.
 	Setting(key string) string
 	SetSetting(key, value string)

@@ -28,6 +28,7 @@ type Store interface {
 	Today(ctx context.Context) (marketplace.Today, error)
 	Setting(ctx context.Context, key string) (string, error)
 	SetSetting(ctx context.Context, key, value string) error
+	Dir() string
 }
 
 // Options are what the composition root gives the shell.
@@ -322,6 +323,9 @@ func (s *Shell) Window() fyne.Window { return s.o.Window }
 
 // Work returns the runner for background work.
 func (s *Shell) Work() *Work { return s.o.Work }
+
+// DataFolder returns where the store is kept.
+func (s *Shell) DataFolder() string { return s.o.Store.Dir() }
 
 // Setting returns a preference of this machine.
 func (s *Shell) Setting(key string) string { return s.o.Settings[key] }

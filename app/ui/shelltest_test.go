@@ -40,6 +40,8 @@ func (s *store) Do(_ context.Context, c marketplace.Command) (marketplace.Receip
 	return marketplace.Receipt{}, s.err
 }
 
+func (s *store) Dir() string { return "" }
+
 func (s *store) Subscribe(f func(marketplace.Change)) func() {
 	s.changed = f
 	return func() { s.changed = nil }

@@ -1,12 +1,17 @@
-// Package outbox is the folder that holds a pack's draft email until it is sent. Its files are not encrypted, so they are
-// kept briefly, and no backup includes them. A file that another program has open is removed on a later try.
+// Package outbox is the folder that holds the window's draft emails until they are sent. Its files are not encrypted, so
+// they are kept briefly, on this computer only, and no backup includes them. A file that another program has open is
+// removed on a later try.
 package outbox
 
 import (
+	"crypto/sha256"
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
 	"time"
+
+	"settle.example/settle/internal/synced"
 )
 
 const (
@@ -14,14 +19,31 @@ const (
 	keptDays = 7
 )
 
-// Folder returns where to save a guest's draft, given Settle's data folder.
-func Folder(data, guest string, now time.Time) string {
-	return filepath.Join(data, name, now.UTC().Format(time.DateOnly)+"-"+guest)
+// Kept tells the user how long drafts stay.
+const Kept = "Settle deletes drafts within 7 days."
+
+// Folder returns where to save the drafts about a guest or a topic, given Settle's data folder.
+func Folder(data, about string, now time.Time) string {
+	root := filepath.Join(data, name)
+	if synced.By(data) != "" {
+		root = elsewhere(data)
+	}
+	return filepath.Join(root, now.UTC().Format(time.DateOnly+"-150405")+"-"+about)
 }
 
-// Remove deletes a guest's drafts.
-func Remove(data, guest string) {
-	removeWhere(data, func(folder string) bool { return strings.HasSuffix(folder, "-"+guest) })
+// elsewhere is the outbox of a data folder that has been moved into OneDrive or the like.
+func elsewhere(data string) string {
+	local, err := os.UserCacheDir()
+	if err != nil {
+		local = os.TempDir()
+	}
+	data, _ = filepath.Abs(data) // it only fails if there is no working folder
+	return filepath.Join(local, fmt.Sprintf("settle-%s-%.4x", name, sha256.Sum256([]byte(data))))
+}
+
+// Remove deletes the drafts about a guest or a topic.
+func Remove(data, about string) {
+	removeWhere(data, func(folder string) bool { return strings.HasSuffix(folder, "-"+about) })
 }
 
 // Clear deletes every draft.
@@ -34,10 +56,12 @@ func Sweep(data string, now time.Time) {
 }
 
 func removeWhere(data string, unwanted func(folder string) bool) {
-	folders, _ := os.ReadDir(filepath.Join(data, name)) // most computers have none
-	for _, folder := range folders {
-		if unwanted(folder.Name()) {
-			_ = os.RemoveAll(filepath.Join(data, name, folder.Name())) // Sweep tries again
+	for _, root := range []string{filepath.Join(data, name), elsewhere(data)} {
+		folders, _ := os.ReadDir(root) // most computers have none
+		for _, folder := range folders {
+			if unwanted(folder.Name()) {
+				_ = os.RemoveAll(filepath.Join(root, folder.Name())) // Sweep tries again
+			}
 		}
 	}
 }

@@ -2,6 +2,7 @@ package outbox_test
 
 import (
 	"os"
+	"path/filepath"
 	"testing"
 	"time"
 
@@ -20,4 +21,18 @@ func TestADraftIsKeptForAWeek(t *testing.T) {
 		_, err := os.Stat(folder)
 		expect.Equal(t, err == nil, kept, days)
 	}
+}
+
+func TestDraftsStayOutOfADataFolderThatIsCopiedElsewhere(t *testing.T) {
+	local, now := t.TempDir(), time.Date(2027, time.March, 1, 9, 0, 0, 0, time.UTC)
+	for _, name := range []string{"XDG_CACHE_HOME", "LocalAppData", "HOME"} {
+		t.Setenv(name, local)
+	}
+	data := filepath.Join(t.TempDir(), "OneDrive - Example Trust", "Documents", "Settle")
+	folder := outbox.Folder(data, "ada", now)
+	expect.Contains(t, folder, local)
+	expect.NoError(t, os.MkdirAll(folder, 0o700))
+	outbox.Sweep(data, now.AddDate(0, 0, 7))
+	_, err := os.Stat(folder)
+	expect.Equal(t, os.IsNotExist(err), true)
 }

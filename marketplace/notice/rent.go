@@ -25,7 +25,7 @@ const (
 // nothing to record. Its references are not in the subject, so that a reply is never read as an answer.
 func (a *Agreement) RentLetter(s rentpaid.Statement) Draft {
 	heading, next := rentHeading(s)
-	body := layout.Email{{Heading: heading}, {Text: greeting(a.Name)}}
+	body := layout.Email{{Text: greeting(a.Name)}, {Heading: heading}}
 	contact := signOff(s.Stays[0].Booking, a.LeadName, a.LeadsOwnNumber)
 	for i, stay := range s.Stays {
 		body = append(body, layout.Part{Terms: statedRows(stay, len(s.Stays) > 1)})

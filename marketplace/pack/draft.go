@@ -13,18 +13,18 @@ import (
 
 // DraftAdvice says how to send the draft emails in a folder.
 const DraftAdvice = "Open each .eml file, check it and send it. Classic Outlook for Windows should open it as a draft. " +
-	"For new Outlook or Outlook on the web, open " + emailsName + " and drag the files that it lists into the email. " + secureAdvice
+	"For new Outlook or Outlook on the web, open " + emailsName + " and drag the files that it lists into the email. " + SecureAdvice
 
-const (
-	emailsName   = "emails-to-send.html"
-	secureAdvice = "If you use NHSmail, add [secure] to the subject to encrypt the email."
-)
+// SecureAdvice goes with every pack's email.
+const SecureAdvice = "If you use NHSmail, add [secure] to the subject to encrypt the email."
+
+const emailsName = "emails-to-send.html"
 
 // writeEmails writes a page with the drafts that have just been saved.
 func writeEmails(w io.Writer, saved []Saved) error {
 	var all []webmail.Email
 	for _, s := range saved {
-		e := webmail.Email{Who: s.Arrival.Name, Caution: secureAdvice}
+		e := webmail.Email{Who: s.Arrival.Name, Caution: SecureAdvice}
 		e.To, _ = marketplace.CheckEmail(s.Arrival.Email) // empty unless it is one address
 		subject, body := s.coveringNote()
 		e.Subject, e.Body = subject, body.Text()

@@ -8,9 +8,9 @@ import (
 )
 
 const (
-	rentEmail = `We have asked finance to pay you £257.14.
+	rentEmail = `Hello Priya,
 
-Hello Priya,
+We have asked finance to pay you £257.14.
 
 Guest: Anjali Thomas
 For: 12 nights, 17 to 28 February
@@ -72,6 +72,12 @@ func TestOnlyThanksAndPlainAgreementNeedNoTask(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestThanksForARentEmailThatBeganWithItsAmountNeedsNoTask(t *testing.T) {
+	earlier := strings.Replace(strings.TrimPrefix(rentEmail, "Hello Priya,\n\n"), "Guest:", "Hello Priya,\n\nGuest:", 1)
+	expect.Equal(t, isOnlyThanks("Thanks", earlier), true)
+	expect.Equal(t, isOnlyThanks("She has left", earlier), false)
 }
 
 func TestWordsInsideOrBelowAQuotationAreNews(t *testing.T) {

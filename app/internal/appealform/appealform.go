@@ -5,10 +5,12 @@ import (
 	"context"
 	"errors"
 	"io"
+	"path/filepath"
 	"strings"
 
 	"settle.example/settle/app/internal/appeal"
 	"settle.example/settle/app/internal/deskwork"
+	"settle.example/settle/app/internal/drafts"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -54,7 +56,7 @@ func (f *form) show() {
 		content.Add(xwidget.NewText(xwidget.Muted, advice))
 	}
 	f.desk.Dialog(Label, content, ui.Verb{Text: "Cancel", Kind: xwidget.Secondary},
-		ui.Verb{Text: "Save email", Kind: xwidget.Secondary, Do: func() bool { return f.submit(".eml") }},
+		ui.Verb{Text: "Open email", Kind: xwidget.Secondary, Do: func() bool { return f.submit(".eml") }},
 		ui.Verb{Text: "Save web page", Kind: xwidget.Secondary, Do: func() bool { return f.submit(".html") }},
 		ui.Verb{Text: "Save poster", Kind: xwidget.Primary, Do: func() bool { return f.submit(".pdf") }})
 }
@@ -98,11 +100,26 @@ func (f *form) submit(extension string) bool {
 }
 
 func (f *form) save(name string, write func(io.Writer) error) {
+	if filepath.Ext(name) == ".eml" {
+		f.email(name, write)
+		return
+	}
 	file := deskwork.File{
 		Title: "Save the appeal", Name: name, What: "The appeal",
 		Advice: "When offers arrive, save the emails and drag them onto the Requests page.",
 	}
 	file.Save(f.desk, func(ctx context.Context, path string) error {
 		return ui.WriteWhole(ctx, path, file.What, write)
+	})
+}
+
+func (f *form) email(name string, write func(io.Writer) error) {
+	deskwork.Emails(f.desk, "appeal", func(ctx context.Context, folder string, _ func(int, int)) error {
+		if err := drafts.NewFolder(folder); err != nil {
+			return err
+		}
+		return ui.WriteWhole(ctx, filepath.Join(folder, name), "The appeal", write)
+	}, func(saved deskwork.Outbox) {
+		ui.Saved(f.desk, "Check the draft and send it to your staff.", saved.Folder)
 	})
 }

@@ -2,7 +2,6 @@ package bookcall_test
 
 import (
 	"os"
-	"path/filepath"
 	"testing"
 
 	"settle.example/settle/app/internal/bookcall"
@@ -218,13 +217,13 @@ func TestAnUntoldConfirmationHeadsLaterNews(t *testing.T) {
 
 func TestTheEmailHasTheAgreementButNotTheGuestsNumber(t *testing.T) {
 	o := newOffice(t)
-	o.desk.Pick = t.TempDir()
+	opened := uitest.Opened(t)
 	o.open()
 	o.press(bookcall.SaidYes)
 	o.press("Email the agreement")
-	files, err := filepath.Glob(filepath.Join(o.desk.Pick, "*.eml"))
-	expect.NoError(t, err)
+	files := o.desk.Drafts("*.eml")
 	expect.Len(t, files, 1)
+	expect.Equal(t, *opened, files)
 	email, err := os.ReadFile(files[0])
 	expect.NoError(t, err)
 	expect.Contains(t, string(email), "agreement.pdf")

@@ -2,7 +2,6 @@ package bookcall
 
 import (
 	"context"
-	"path/filepath"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -23,6 +22,7 @@ import (
 // showResult reads what was saved, so that it never says "Booked" early.
 func (c *call) showResult(read func(context.Context) (phonecall.Result, error)) {
 	ui.Load(c.desk.Work(), &c.latest, read, func(r phonecall.Result, err error) {
+		c.isWide = false
 		switch {
 		case err != nil:
 			c.showOutcome(look.Neutral, "Saved", "Their answer has been saved. Check the Requests page before you give them any details. "+
@@ -89,37 +89,25 @@ func nextFor(guest string, button fyne.CanvasObject) []fyne.CanvasObject {
 // emailDetails leaves the call open, because no email has the guest's number.
 func (c *call) emailDetails(n *notice.Notice) {
 	now := c.desk.Now()
-	c.desk.Save("Save the email in a new folder", EmailFolder(now), func(folder string) {
-		var saved []notice.Draft
-		deskwork.Long(c.desk, "Saving the email", func(ctx context.Context, _ func(int, int)) (err error) {
-			saved, err = SaveEmails(ctx, c.desk, c.source, folder, []notice.Notice{*n}, now)
-			return err
-		}, func() {
-			for _, d := range saved {
-				c.script.Add(xwidget.NewBanner(xwidget.BannerInfo, "The email is in "+folder, d.Caution()+" "+drafts.Advice))
-				refresh(c.desk, c.content)
-				ui.OpenSaved(c.desk, filepath.Join(folder, drafts.FileName(d)))
-			}
-		})
+	deskwork.Emails(c.desk, n.ID.String(), func(ctx context.Context, folder string, _ func(int, int)) error {
+		return SaveEmails(ctx, c.desk, c.source, folder, []notice.Notice{*n}, now)
+	}, func(saved deskwork.Outbox) {
+		c.script.Objects = []fyne.CanvasObject{saved.Banner(c.desk, n.Draft(c.now()).Caution()), Script(n.ScriptAfterYes(c.now()))}
+		refresh(c.desk, c.content)
 	})
 }
 
-// EmailFolder suggests a new folder for [SaveEmails].
-func EmailFolder(now time.Time) string {
-	return "emails-" + now.In(marketplace.London).Format("2006-01-02-150405")
-}
-
 // SaveEmails writes the drafts for some calls, with any lodger agreements. It must not be called on the UI goroutine.
-func SaveEmails(ctx context.Context, desk ui.Desk, data any, folder string, calls []notice.Notice, now time.Time) (all []notice.Draft, err error) {
-	all = notice.Drafts(calls, marketplace.InstantOf(now))
-	var agreements []drafts.Agreement
+func SaveEmails(ctx context.Context, desk ui.Desk, data any, folder string, calls []notice.Notice, now time.Time) (err error) {
+	all := notice.Drafts(calls, marketplace.InstantOf(now))
+	var agreements []drafts.Attachment
 	if source, ok := data.(drafts.Source); ok {
 		if all, agreements, err = drafts.WithAgreements(ctx, source, calls, now); err != nil {
-			return nil, err
+			return err
 		}
 	}
 	if err := ui.RecordExport(ctx, desk, accesslog.Of(accesslog.DraftEmails, len(all))); err != nil {
-		return nil, err
+		return err
 	}
-	return all, drafts.Save(ctx, folder, all, agreements...)
+	return drafts.Save(ctx, folder, all, agreements...)
 }

@@ -23,14 +23,8 @@ type Source interface {
 	RoomDetail(ctx context.Context, id marketplace.ID) (marketplace.RoomDetail, error)
 }
 
-// Agreement is a lodger agreement, for the email that confirms its booking to the host.
-type Agreement struct {
-	draft string // its [FileName]
-	file  eml.File
-}
-
-// WithAgreements returns the drafts for some notices, and the agreements to [Save] with them. It adds each agreement to the access log.
-func WithAgreements(ctx context.Context, from Source, all []notice.Notice, now time.Time) (_ []notice.Draft, agreements []Agreement, _ error) {
+// WithAgreements returns the drafts for some notices, and the lodger agreements to [Save] with them. It adds each agreement to the access log.
+func WithAgreements(ctx context.Context, from Source, all []notice.Notice, now time.Time) (_ []notice.Draft, agreements []Attachment, _ error) {
 	sheet, at := notice.CallSheet(all), marketplace.InstantOf(now)
 	for i := range sheet {
 		n, suits := sheet[i].WithAgreement()
@@ -42,7 +36,7 @@ func WithAgreements(ctx context.Context, from Source, all []notice.Notice, now t
 			return nil, nil, err
 		}
 		if file != nil {
-			sheet[i], agreements = n, append(agreements, Agreement{FileName(n.Draft(at)), *file})
+			sheet[i], agreements = n, append(agreements, Attach(n.Draft(at), *file))
 		}
 	}
 	return notice.Drafts(sheet, at), agreements, nil

@@ -26,8 +26,10 @@ const pageName = "all-emails.html"
 
 // Advice says how to send the emails in a folder.
 const Advice = "In classic Outlook, open each .eml file and send it. For new Outlook or Outlook on the web, open " + pageName + ". " +
-	"If an email has details about a guest, make sure that its subject has [secure] in NHSmail. " +
-	"The files are not encrypted, so delete them when you have finished."
+	SecureAdvice + " The files are not encrypted, so delete them when you have finished."
+
+// SecureAdvice is for drafts that may name a guest.
+const SecureAdvice = "If an email has details about a guest, make sure that its subject has [secure] in NHSmail."
 
 // FileName changes with what the draft says, so that an old file cannot stand for newer news.
 func FileName(d notice.Draft) string {
@@ -58,8 +60,17 @@ func NewFolder(folder string) error {
 	return nil
 }
 
+// Attachment is a file to send with one draft.
+type Attachment struct {
+	draft string // its [FileName]
+	file  eml.File
+}
+
+// Attach returns the attachment to [Save] with a draft.
+func Attach(d notice.Draft, file eml.File) Attachment { return Attachment{FileName(d), file} }
+
 // Save writes a file for each draft, and a page with all of them.
-func Save(ctx context.Context, folder string, all []notice.Draft, agreements ...Agreement) error {
+func Save(ctx context.Context, folder string, all []notice.Draft, attachments ...Attachment) error {
 	if err := NewFolder(folder); err != nil {
 		return err
 	}
@@ -67,11 +78,11 @@ func Save(ctx context.Context, folder string, all []notice.Draft, agreements ...
 	for _, d := range all {
 		listed := webmail.Email{Who: d.Who, To: d.To, Subject: d.Subject, Body: d.Body, Caution: d.Caution()}
 		email, name := eml.Draft{To: d.To, Subject: d.Subject, Body: d.Body + "\n", HTML: d.HTML}, FileName(d)
-		if i := slices.IndexFunc(agreements, func(a Agreement) bool { return a.draft == name }); i >= 0 {
-			file := agreements[i].file
+		if i := slices.IndexFunc(attachments, func(a Attachment) bool { return a.draft == name }); i >= 0 {
+			file := attachments[i].file
 			beside := strings.TrimSuffix(name, ".eml") + "-" + file.Name // for webmail; it names the host, to prevent a mix-up
 			email.Files, listed.Files = []eml.File{file}, []string{beside}
-			err := wholefile.Write(ctx, filepath.Join(folder, beside), "The agreement", func(w io.Writer) error {
+			err := wholefile.Write(ctx, filepath.Join(folder, beside), "The attachment", func(w io.Writer) error {
 				_, err := w.Write(file.Content)
 				return err
 			})

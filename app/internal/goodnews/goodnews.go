@@ -4,10 +4,12 @@ package goodnews
 import (
 	"context"
 	"slices"
-	"strconv"
+	"strings"
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/deskwork"
+	"settle.example/settle/app/internal/drafts"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
@@ -15,6 +17,8 @@ import (
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/feature/thanks"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/notice"
 )
 
 // Email is one that can be drafted.
@@ -24,33 +28,43 @@ type Email struct {
 	Draft func(context.Context, thanks.Source, marketplace.ID) (thanks.Email, error)
 }
 
-// Show drafts the only email, or lets the lead go through several.
+// Show drafts the only email, or saves several in a folder.
 func Show(desk ui.Desk, data any, all ...Email) {
 	src, ok := data.(thanks.Source)
 	if !ok || len(all) == 0 {
 		desk.Toast("There is nobody to email.", nil)
 		return
 	}
-	draft := func(e Email) {
-		standing.Thank(desk, func(ctx context.Context) (thanks.Email, error) { return e.Draft(ctx, src, e.To) })()
-	}
 	if len(all) == 1 {
-		draft(all[0])
+		standing.Thank(desk, func(ctx context.Context) (thanks.Email, error) { return all[0].Draft(ctx, src, all[0].To) })()
 		return
 	}
-	var options []xwidget.Option
-	for i, e := range all {
-		options = append(options, xwidget.Option{Value: strconv.Itoa(i), Label: e.Name})
-	}
-	who := xwidget.NewSelect("", options, nil)
-	who.SetValue("0")
-	next := xwidget.NewButton(xwidget.Primary, "Draft email", func() {
-		i, _ := strconv.Atoi(who.Value())
-		draft(all[i])
-		who.SetValue(strconv.Itoa(min(i+1, len(all)-1)))
+	var notes []string
+	deskwork.Emails(desk, "thanks", func(ctx context.Context, folder string, _ func(int, int)) error {
+		var ready []notice.Draft
+		for _, e := range all {
+			email, err := e.Draft(ctx, src, e.To)
+			if err != nil {
+				notes = append(notes, e.Name+" is left out. "+marketplace.Sentence(err))
+				continue
+			}
+			ready = append(ready, email.Draft)
+			for _, warning := range email.Warnings {
+				notes = append(notes, e.Name+": "+warning)
+			}
+		}
+		if err := ui.RecordExport(ctx, desk, accesslog.Of(accesslog.DraftEmails, len(ready))); err != nil {
+			return err
+		}
+		return drafts.Save(ctx, folder, ready)
+	}, func(saved deskwork.Outbox) {
+		if len(notes) == 0 {
+			ui.Saved(desk, saved.Advice(), saved.Folder)
+			return
+		}
+		content := xwidget.VBox(look.Space16, xwidget.NewBanner(xwidget.BannerWarning, "", strings.Join(notes, "\n\n")), saved.Banner(desk, ""))
+		desk.Dialog("Before you send the emails", content, ui.Verb{Text: "Close", Kind: xwidget.Secondary})
 	})
-	desk.Sheet("Email "+xwidget.CountOf(len(all), "person", "people"), xwidget.VBox(look.Space16,
-		xwidget.NewField("Who to email next", "Settle does not record which emails you send.", who), xwidget.Flow(0, next)))
 }
 
 // OfRent returns a button if any of a month's hosts have been paid.

@@ -43,35 +43,32 @@ func emailsAndPacks(emails, packs int) string {
 	return plural.Of(emails, "email") + " and " + plural.Of(packs, "pack")
 }
 
+// emailsTopic names this page's drafts in the outbox.
+const emailsTopic = "requests"
+
 func (s *screen) saveEmails() {
 	s.focusList()
-	name := bookcall.EmailFolder(s.desk.Now())
-	s.desk.Save("Save the emails in a new folder", name, func(folder string) {
-		all, calls := s.emails(), callsIn(s.matching())
-		guests, phone, now := s.packsWith(all), s.desk.Setting(ui.SettingPhone), s.desk.Now()
-		var packs []pack.Member
-		deskwork.Long(s.desk, "Saving emails", func(ctx context.Context, progress func(int, int)) (err error) {
-			if _, err = bookcall.SaveEmails(ctx, s.desk, s.data, folder, calls, now); err != nil {
-				return err
-			}
-			if packs, err = s.readyPacks(ctx, guests, phone, now); len(packs) == 0 {
-				return err
-			}
-			if err = ui.RecordExport(ctx, s.desk, accesslog.Of(accesslog.Packs, len(packs))); err != nil {
-				return err
-			}
-			_, err = pack.Folder{Path: folder, Drafts: true, Write: ui.WriteWhole, Progress: progress}.Save(ctx, packs)
+	all, calls := s.emails(), callsIn(s.matching())
+	guests, phone, now := s.packsWith(all), s.desk.Setting(ui.SettingPhone), s.desk.Now()
+	var packs []pack.Member
+	deskwork.Emails(s.desk, emailsTopic, func(ctx context.Context, folder string, progress func(int, int)) (err error) {
+		if err = bookcall.SaveEmails(ctx, s.desk, s.data, folder, calls, now); err != nil {
 			return err
-		}, func() {
-			s.askWhichWereSent(folder, all, packs)
-		})
-	})
+		}
+		if packs, err = s.readyPacks(ctx, guests, phone, now); len(packs) == 0 {
+			return err
+		}
+		if err = ui.RecordExport(ctx, s.desk, accesslog.Of(accesslog.Packs, len(packs))); err != nil {
+			return err
+		}
+		_, err = pack.Folder{Path: folder, Drafts: true, Write: ui.WriteWhole, Progress: progress}.Save(ctx, packs)
+		return err
+	}, func(saved deskwork.Outbox) { s.askWhichWereSent(saved, all, packs) })
 }
 
 // askWhichWereSent records the emails as they were saved, so any later news stays on the list.
-func (s *screen) askWhichWereSent(folder string, all []notice.Draft, packs []pack.Member) {
-	content := xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Body, "The emails are in "+folder+". "+drafts.Advice),
-		xwidget.Flow(0, xwidget.NewButton(xwidget.Secondary, "Open folder", func() { ui.OpenSaved(s.desk, folder) })),
+func (s *screen) askWhichWereSent(saved deskwork.Outbox, all []notice.Draft, packs []pack.Member) {
+	content := xwidget.VBox(look.Space8, saved.Banner(s.desk, drafts.SecureAdvice),
 		xwidget.NewText(xwidget.Strong, "Untick any that you did not send. Mark the rest as sent, so that Settle knows who to tell if plans change."))
 	var boxes []*xwidget.CheckBox
 	addBox := func(label string) {
@@ -94,6 +91,9 @@ func (s *screen) askWhichWereSent(folder string, all []notice.Draft, packs []pac
 	s.desk.Dialog("Send "+emailsAndPacks(len(all), len(packs))+" from your mailbox", content, ui.Verb{Text: "Not now", Kind: xwidget.Secondary},
 		ui.Verb{Text: "Mark as sent", Kind: xwidget.Primary, Do: func() bool {
 			s.markSent(ticked(all, boxes), ticked(packs, boxes[len(all):]))
+			if len(ticked(boxes, boxes)) == len(boxes) {
+				deskwork.DiscardEmails(s.desk, emailsTopic)
+			}
 			return true
 		}})
 }

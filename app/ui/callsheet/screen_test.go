@@ -431,7 +431,6 @@ func TestEmailsAreSavedAndMarkedTogether(t *testing.T) {
 		o.request(byte(i), name, 30).Email = name + "@example.org"
 	}
 	o.request(4, "Di", 30)
-	o.Pick = t.TempDir()
 	o.show(page)
 	o.keys("a")
 	o.press("Save 2 emails")
@@ -439,6 +438,7 @@ func TestEmailsAreSavedAndMarkedTogether(t *testing.T) {
 	uitest.All[*xwidget.CheckBox](o.Dialogs[0].Content)[0].Checked = false
 	o.Dialogs[0].Verbs[1].Do()
 	expect.Equal(t, o.Done[0].(m.Batch).Commands, []m.Command{o.open[2].Told(o.now)})
+	expect.Len(t, o.Drafts("*.eml"), 2, "one is still to be sent")
 }
 
 func TestNewsOfAnEarlyDepartureIsWarnedOfOnce(t *testing.T) {

@@ -6,7 +6,6 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/internal/launch"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -125,11 +124,4 @@ func sentences(missing []pack.Missing) string {
 
 func compact(label string, pressed func()) fyne.CanvasObject {
 	return ui.CompactButton(xwidget.Secondary, label, pressed)
-}
-
-func open(desk ui.Desk, path string) {
-	if launch.File(path) != nil {
-		desk.Fail(marketplace.Errorf(marketplace.Unavailable, "Settle could not open %s. Find it on your computer and open "+
-			"it from there.", path))
-	}
 }

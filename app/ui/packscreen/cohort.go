@@ -8,6 +8,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -32,7 +33,7 @@ type cohortScreen struct {
 
 	leftOut []marketplace.ArrivalRow // those whom the Requests page did not pass on, because they have no bed
 
-	folder string // where saved is
+	outbox deskwork.Outbox // where saved are
 	saved  []pack.Saved
 
 	choices      *choices
@@ -218,8 +219,7 @@ func (s *cohortScreen) savedBanner() fyne.CanvasObject {
 			"The plans for "+changed.Arrival.Name+" have changed. Save the packs again.")
 	}
 	var sent marketplace.Batch
-	message := strings.TrimSpace("The draft emails and their files are in "+s.folder+". "+
-		"They are not encrypted, so make sure that each person only gets their own. "+s.cohort.EmailWarning()) + "\n" + pack.DraftAdvice
+	message := strings.TrimSpace(s.outbox.Advice()+" "+s.cohort.EmailWarning()) + "\n" + pack.SecureAdvice
 	for _, saved := range s.saved {
 		if !saved.Arrival.Closed {
 			sent.Commands = append(sent.Commands, saved.MarkSent())
@@ -227,9 +227,10 @@ func (s *cohortScreen) savedBanner() fyne.CanvasObject {
 		message += whyWeb(saved)
 	}
 	return xwidget.NewBanner(xwidget.BannerSuccess, plural.Of(len(s.saved), "pack")+" saved", message,
-		compact("Open folder", func() { open(s.desk, s.folder) }),
+		compact("Open folder", func() { ui.OpenSaved(s.desk, s.outbox.Folder) }),
 		ui.CompactButton(xwidget.Primary, "Mark as sent", func() {
 			s.desk.Act(sent, plural.Of(len(sent.Commands), "pack")+" marked as sent.", func(marketplace.Receipt) {
+				deskwork.DiscardEmails(s.desk, packsTopic)
 				s.saved = nil
 				s.show()
 			})
@@ -258,6 +259,9 @@ var memberColumns = []xwidget.Column[pack.Member]{
 	}},
 }
 
+// packsTopic names this page's drafts in the outbox.
+const packsTopic = "packs"
+
 // save reads the packs again first, to include a phone number that is still being typed.
 func (s *cohortScreen) save() {
 	if !s.choices.keepPhone() {
@@ -269,7 +273,6 @@ func (s *cohortScreen) save() {
 	for _, m := range s.toSave() {
 		arrivals = append(arrivals, m.Arrival.Arrival)
 	}
-	name := "arrival-packs-" + s.desk.Now().In(marketplace.London).Format("2006-01-02-1504")
 	now, chosen := s.desk.Now(), s.choices.chosen()
 	read := func(ctx context.Context) ([]pack.Member, error) {
 		c, err := pack.ReadCohort(ctx, s.data, arrivals, chosen, now)
@@ -278,11 +281,10 @@ func (s *cohortScreen) save() {
 		}
 		return c.Members, nil
 	}
-	s.desk.Save(chooseFolder, name, func(folder string) {
-		saveDrafts(s.desk, folder, read, func(saved []pack.Saved) {
-			s.folder, s.saved = folder, saved
-			s.show()
-		})
+	var saved []pack.Saved
+	deskwork.Emails(s.desk, packsTopic, writePacks(s.desk, read, &saved), func(o deskwork.Outbox) {
+		s.outbox, s.saved = o, saved
+		s.show()
 	})
 }
 

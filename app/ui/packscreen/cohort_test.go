@@ -3,7 +3,6 @@ package packscreen_test
 import (
 	"context"
 	"os"
-	"path/filepath"
 	"testing"
 
 	"settle.example/settle/app/ui"
@@ -37,15 +36,12 @@ func (c cohort) Journey(ctx context.Context, id m.ID) (m.Journey, error) {
 
 func TestSelectedPeoplesPacksGoIntoOneFolder(t *testing.T) {
 	d := uitest.New(t)
-	d.Pick = filepath.Join(t.TempDir(), "January")
 	d.Put(packscreen.NewCohort(d, cohort{}, ui.PacksFor([]m.ID{{1}, {2}, {3}, {1}})))
 	uitest.Wants(t, d.Page(), "2 people · 0 complete", "Kofi Ansah", "First working day", "1 pack cannot be created")
 	uitest.Press(t, d, "Email 2 packs")
 	uitest.Wants(t, d.Page(), "1 with no email address", "1 person has no email address")
-	files, err := os.ReadDir(d.Pick)
-	expect.NoError(t, err)
-	expect.Len(t, files, 10)
-	index, err := os.ReadFile(filepath.Join(d.Pick, pack.IndexName))
+	expect.Len(t, d.Drafts("*"), 10)
+	index, err := os.ReadFile(d.Drafts(pack.IndexName)[0])
 	expect.NoError(t, err)
 	expect.Contains(t, string(index), "arrival-pack-2026-12-20-kofi-ansah-020000.ics,Kofi Ansah")
 
@@ -54,6 +50,7 @@ func TestSelectedPeoplesPacksGoIntoOneFolder(t *testing.T) {
 	expect.Equal(t, main.Text, "Mark as sent")
 	uitest.Press(t, d, "Mark as sent")
 	expect.Len(t, d.Done[0].(m.Batch).Commands, 2)
+	expect.Len(t, d.Drafts("*"), 0)
 }
 
 func TestWithoutASelectionEveryoneDueIsListed(t *testing.T) {

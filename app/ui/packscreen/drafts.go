@@ -9,10 +9,9 @@ import (
 	"settle.example/settle/marketplace/pack"
 )
 
-// saveDrafts saves each pack in a folder, with its draft email. read runs in the background.
-func saveDrafts(desk ui.Desk, path string, read func(context.Context) ([]pack.Member, error), done func([]pack.Saved)) {
-	var saved []pack.Saved
-	deskwork.Long(desk, "Preparing the email", func(ctx context.Context, progress func(int, int)) error {
+// writePacks saves each pack with its draft email, and lists them in saved.
+func writePacks(desk ui.Desk, read func(context.Context) ([]pack.Member, error), saved *[]pack.Saved) deskwork.WriteEmails {
+	return func(ctx context.Context, folder string, progress func(int, int)) error {
 		members, err := read(ctx)
 		if err != nil {
 			return err
@@ -20,15 +19,10 @@ func saveDrafts(desk ui.Desk, path string, read func(context.Context) ([]pack.Me
 		if err := ui.RecordExport(ctx, desk, accesslog.Of(accesslog.Packs, len(members))); err != nil {
 			return err
 		}
-		saved, err = pack.Folder{Path: path, Drafts: true, Write: ui.WriteWhole, Progress: progress}.Save(ctx, members)
+		*saved, err = pack.Folder{Path: folder, Drafts: true, Write: ui.WriteWhole, Progress: progress}.Save(ctx, members)
 		return err
-	}, func() { done(saved) })
+	}
 }
-
-const chooseFolder = "Save in a new folder"
-
-// dataFolder is a source that has somewhere private to keep a draft.
-type dataFolder interface{ Dir() string }
 
 // whyWeb returns a line to add if a pack has no PDF.
 func whyWeb(saved pack.Saved) string {

@@ -3,15 +3,14 @@ package packscreen
 
 import (
 	"context"
-	"path/filepath"
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/outbox"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/pack"
 )
@@ -23,9 +22,7 @@ type screen struct {
 	latest ui.Latest
 	pack   *pack.Pack
 	saved  *pack.Saved
-	folder string // where saved is
-
-	inOutbox bool // rather than a folder that the user chose
+	outbox deskwork.Outbox // where saved is, or else the folder that the user chose
 
 	folds   parts.Folds
 	choices *choices
@@ -161,21 +158,17 @@ func (s *screen) savedBanner() fyne.CanvasObject {
 	if !s.saved.SamePlans(s.pack) {
 		return xwidget.NewBanner(xwidget.BannerWarning, "Plans have changed since you saved this pack", "Do not send that draft. Create a new one.")
 	}
-	actions := []fyne.CanvasObject{compact("Open folder", func() { ui.OpenSaved(s.desk, s.folder) })}
+	actions := []fyne.CanvasObject{compact("Open folder", func() { ui.OpenSaved(s.desk, s.outbox.Folder) })}
 	if !s.pack.Arrival.Closed {
 		actions = append(actions, s.markSent(xwidget.Primary))
 	}
-	if !s.inOutbox {
-		message := "The pack is in " + s.folder + ". It is not encrypted, so only send it to " + s.saved.Arrival.Name + "."
+	if !hasEmail(s.saved.Pack) {
+		message := "The pack is in " + s.outbox.Folder + ". It is not encrypted, so only send it to " + s.saved.Arrival.Name + "."
 		return xwidget.NewBanner(xwidget.BannerSuccess, "Ready to send", message+whyWeb(*s.saved), actions...)
 	}
-	message := "Check the draft email and send it. If you use NHSmail, add [secure] to the subject." + whyWeb(*s.saved)
-	advice := xwidget.NewText(xwidget.Body, "Select “Open folder”. "+pack.DraftAdvice+" "+outboxIsCleared)
-	return xwidget.VBox(look.Space8, xwidget.NewBanner(xwidget.BannerSuccess, "Ready to send", message, actions...),
-		xwidget.NewDetails("If you use webmail, or the draft did not open", advice))
+	message := s.outbox.Advice() + " " + pack.SecureAdvice
+	return xwidget.NewBanner(xwidget.BannerSuccess, "Ready to send", message+whyWeb(*s.saved), actions...)
 }
-
-const outboxIsCleared = "Settle deletes the draft when you mark the pack as sent, or after 7 days."
 
 // sentBanner says whether the newcomer has the pack as it is now.
 func (s *screen) sentBanner() fyne.CanvasObject {
@@ -205,22 +198,20 @@ func (s *screen) save() {
 		return
 	}
 	p := *s.pack
-	saveIn := func(folder string) {
-		read := func(context.Context) ([]pack.Member, error) { return []pack.Member{p.WithGaps()}, nil }
-		saveDrafts(s.desk, folder, read, func(saved []pack.Saved) {
-			s.folder, s.saved = folder, &saved[0]
-			s.show()
-			if hasEmail(&p) {
-				ui.OpenSaved(s.desk, filepath.Join(folder, saved[0].Draft))
-			}
-		})
+	var saved []pack.Saved
+	write := writePacks(s.desk, func(context.Context) ([]pack.Member, error) { return []pack.Member{p.WithGaps()}, nil }, &saved)
+	show := func(in deskwork.Outbox) {
+		s.outbox, s.saved = in, &saved[0]
+		s.show()
 	}
-	store, hasOutbox := s.data.(dataFolder)
-	if s.inOutbox = hasOutbox && hasEmail(&p); s.inOutbox {
-		saveIn(outbox.Folder(store.Dir(), p.Arrival.Arrival.String(), s.desk.Now()))
+	if hasEmail(&p) {
+		deskwork.Emails(s.desk, p.Arrival.Arrival.String(), write, show)
 		return
 	}
-	s.desk.Save(chooseFolder, p.FileName()+s.desk.Now().In(marketplace.London).Format("-1504"), saveIn)
+	s.desk.Save("Save in a new folder", p.FileName()+s.desk.Now().In(marketplace.London).Format("-1504"), func(folder string) {
+		run := func(ctx context.Context, progress func(int, int)) error { return write(ctx, folder, progress) }
+		deskwork.Long(s.desk, "Saving the pack", run, func() { show(deskwork.Outbox{Folder: folder}) })
+	})
 }
 
 // Help explains the page.
@@ -233,7 +224,7 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "The phone guide", Body: "This web page is attached with the PDF. It is designed for screen readers, and works on a phone with no internet " +
 			"connection. Unlike the PDF, it can also show emoji and languages such as Malayalam, Tamil and Arabic."},
 		{Heading: "After you send the pack", Body: "Select “Mark as sent”. If the person’s flight, room, rent, pickup or support " +
-			"contacts change, Settle will ask you to send a new pack. " + outboxIsCleared},
+			"contacts change, Settle will ask you to send a new pack."},
 		{Heading: "The calendar file", Body: "The calendar file covers the day the person arrives and their first few " +
 			"weeks. It does not include names, addresses or phone numbers. " +
 			"If you send a new file and an event appears twice, they should delete the older one."},

@@ -90,10 +90,9 @@ func TestPackTextHasTheSafetyContactsAndMarksOneWithoutANumber(t *testing.T) {
 
 func TestOnePackIsADraftWithItsFilesAttached(t *testing.T) {
 	d := uitest.New(t)
-	d.Pick = t.TempDir()
 	d.Put(packscreen.New(d, cohort{}, ui.ToID(ui.PagePack, m.ID{1})))
 	uitest.Press(t, d, "Email pack")
-	draft, err := os.ReadFile(filepath.Join(d.Pick, "arrival-pack-2026-12-20-anjali-menon-010000.eml"))
+	draft, err := os.ReadFile(d.Drafts("arrival-pack-2026-12-20-anjali-menon-010000.eml")[0])
 	expect.NoError(t, err)
 	for _, want := range []string{"anjali@example.org", ".pdf", ".html", ".ics"} {
 		expect.Contains(t, string(draft), want)

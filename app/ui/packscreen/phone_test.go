@@ -66,13 +66,13 @@ func TestTextThatIsNotAPhoneNumberIsNotSavedOrRemembered(t *testing.T) {
 		phoneBox(d).OnBlur()
 		uitest.Press(t, d, save)
 		uitest.Wants(t, d.Page(), refusal)
-		expect.Len(t, d.Offered, 0)
+		expect.Len(t, d.Exports, 0)
 		expect.Equal(t, d.Prefs[pack.SettingPhone], "old text")
 
 		phoneBox(d).SetText(number)
 		uitest.Press(t, d, save)
 		uitest.Lacks(t, d.Page(), refusal)
-		expect.Len(t, d.Offered, 1)
+		expect.Len(t, d.Exports, 1)
 		expect.Equal(t, d.Prefs[pack.SettingPhone], number)
 	}
 }

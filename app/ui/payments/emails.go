@@ -2,13 +2,12 @@ package payments
 
 import (
 	"context"
-	"path/filepath"
 	"slices"
 	"strings"
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/internal/bookcall"
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/internal/drafts"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
@@ -33,47 +32,37 @@ func (s *screen) readEmails(ctx context.Context, shown *payment.Month, today mar
 	return thanks.Rent(ctx, src, m)
 }
 
-// offerEmails is the last step of an export, and can be repeated.
-func (s *screen) offerEmails(m *payment.Month, justExported bool) {
+// offerEmails is the last step of an export, and can be repeated. exported is nil unless the list has just been saved.
+func (s *screen) offerEmails(m *payment.Month, exported *listFile) {
 	today := marketplace.DateOf(s.desk.Now())
-	read := func(ctx context.Context) ([]thanks.RentEmail, error) { return s.readEmails(ctx, m, today) }
-	fail := s.desk.Fail
-	if justExported {
-		fail = func(err error) { s.desk.Fail(thanks.AfterExport(err, "The list for "+m.Name())) }
+	read := func(ctx context.Context) ([]thanks.RentEmail, error) {
+		all, err := s.readEmails(ctx, m, today)
+		if err != nil && exported != nil {
+			err = thanks.AfterExport(err, "The list for "+m.Name())
+		}
+		return all, err
 	}
-	ui.Load(s.desk.Work(), &s.drafting, read, func(all []thanks.RentEmail, err error) {
-		if err != nil {
-			fail(err)
-			return
-		}
-		if len(all) == 0 {
-			return
-		}
+	deskwork.Load(s.desk, &s.drafting, read, func(all []thanks.RentEmail) {
 		month, count := m.Days.From.Time().Format("January"), len(thanks.Drafts(all))
 		about := "Each host gets their nights and rent for " + month + ", and can tell you if these are wrong."
 		verbs := []ui.Verb{
 			{Text: "Not now", Kind: xwidget.Secondary},
-			{Text: "Save " + plural.Of(count, "email"), Kind: xwidget.Primary, Do: func() bool {
-				s.saveEmails(read, fail)
+			{Text: "Email " + plural.Of(count, "host"), Kind: xwidget.Primary, Do: func() bool {
+				s.emailHosts(m, read)
 				return true
 			}},
 		}
 		if count == 0 {
-			about, verbs = "There are no rent emails to save for "+month+".", []ui.Verb{{Text: "Close", Kind: xwidget.Secondary}}
+			about, verbs = "There are no hosts to email for "+month+".", []ui.Verb{{Text: "Close", Kind: xwidget.Secondary}}
 		}
-		rows := []fyne.CanvasObject{xwidget.NewText(xwidget.Muted, about)}
-		if justExported {
-			rows[0] = xwidget.VBox(look.Space8, xwidget.Flow(0, xwidget.NewTag(look.Success, "Exported")), rows[0])
-		}
+		rows := []fyne.CanvasObject{s.financeRow(m, exported), xwidget.NewText(xwidget.Muted, about)}
 		// Those without an email come first, so that a long list cannot hide them.
 		slices.SortStableFunc(all, func(x, y thanks.RentEmail) int { return min(len(x.Draft.To), 1) - min(len(y.Draft.To), 1) })
 		for i := range all {
 			rows = append(rows, emailRow(&all[i]))
 		}
-		if count > 0 {
-			rows = append(rows, xwidget.NewText(xwidget.Muted, "The emails name the guests. In NHSmail, make sure that each subject has [secure]."))
-		}
-		s.desk.Dialog("Check with the hosts", xwidget.VBox(look.Space8, xwidget.Ruled(rows...).Objects...), verbs...)
+		rows = append(rows, xwidget.NewText(xwidget.Muted, "The emails name the guests. In NHSmail, make sure that each subject has [secure]."))
+		s.desk.Dialog("Email finance and the hosts", xwidget.VBox(look.Space8, xwidget.Ruled(rows...).Objects...), verbs...)
 	})
 }
 
@@ -91,28 +80,17 @@ func emailRow(e *thanks.RentEmail) fyne.CanvasObject {
 	return xwidget.Row(look.Space16, xwidget.Grow(words), xwidget.NewTag(look.Warning, tag))
 }
 
-// saveEmails drafts them again, in case a stop or a departure has been shared while the dialog was open.
-func (s *screen) saveEmails(read func(context.Context) ([]thanks.RentEmail, error), fail func(error)) {
-	s.desk.Save("Save the emails in a new folder", "rent-"+bookcall.EmailFolder(s.desk.Now()), func(folder string) {
-		count := 0
-		s.desk.Long("Saving the emails", func(ctx context.Context, _ func(int, int)) error {
-			emails, err := read(ctx)
-			if err != nil {
-				return err
-			}
-			all := thanks.Drafts(emails)
-			if err := ui.RecordExport(ctx, s.desk, accesslog.Of(accesslog.DraftEmails, len(all))); err != nil {
-				return err
-			}
-			count = len(all)
-			return drafts.Save(ctx, folder, all)
-		}, func(err error) {
-			if err != nil {
-				fail(err)
-				return
-			}
-			saved := plural.Count(count, "email has", "emails have") + " been saved in “" + filepath.Base(folder) + "”. "
-			ui.Saved(s.desk, saved+"Open each one to send it, and then delete the folder.", folder)
-		})
-	})
+// emailHosts drafts them again, in case a stop or a departure has been shared while the dialog was open.
+func (s *screen) emailHosts(m *payment.Month, read func(context.Context) ([]thanks.RentEmail, error)) {
+	deskwork.Emails(s.desk, fileName(m)+"-hosts", func(ctx context.Context, folder string, _ func(int, int)) error {
+		emails, err := read(ctx)
+		if err != nil {
+			return err
+		}
+		all := thanks.Drafts(emails)
+		if err := ui.RecordExport(ctx, s.desk, accesslog.Of(accesslog.DraftEmails, len(all))); err != nil {
+			return err
+		}
+		return drafts.Save(ctx, folder, all)
+	}, func(saved deskwork.Outbox) { ui.Saved(s.desk, saved.Advice(), saved.Folder) })
 }

@@ -52,19 +52,51 @@ func TestAnExportEndsByOfferingTheRentEmails(t *testing.T) {
 	d.Pick = filepath.Join(t.TempDir(), "rent.xlsx")
 	d.Dialogs[0].Verbs[1].Do()
 	offer := d.Dialogs[1]
-	uitest.Wants(t, offer.Content, "Exported", "Priya", "£70 for 7 nights · 07700 900111", "No email")
-	expect.Equal(t, offer.Verbs[1].Text, "Save 2 emails")
+	uitest.Wants(t, offer.Content, "has been exported", "Priya", "£70 for 7 nights · 07700 900111", "No email")
+	expect.Equal(t, offer.Verbs[1].Text, "Email 2 hosts")
+	opened := uitest.Opened(t)
+	offer.Verbs[1].Do()
+	expect.Len(t, d.Drafts("*.eml"), 2)
+	expect.Equal(t, *opened, []string{filepath.Dir(d.Drafts("*.eml")[0])}, "several open as a folder")
 
 	w.Do(lead, safety.StopPlacements{Subject: hosts["Omar"]}) // while the dialog is open
-	d.Pick = filepath.Join(t.TempDir(), "emails")
 	offer.Verbs[1].Do()
-	files, err := os.ReadDir(d.Pick)
-	expect.NoError(t, err)
-	expect.Len(t, files, 2, "one email, and the page that lists it")
-	expect.Contains(t, files[1].Name(), "priya")
+	expect.Equal(t, d.Drafts("*.eml"), (*opened)[1:], "one opens itself, and the earlier ones have gone")
+	expect.Contains(t, (*opened)[1], "priya")
+	expect.Contains(t, contentOf(t, (*opened)[1]), "\r\n\r\nHello Priya,\r\n\r\nWe have asked finance")
+	expect.Len(t, d.Offered, 1, "only the list asks for a folder")
+
+	uitest.Button(offer.Content, "Email finance").OnTapped()
+	finance := contentOf(t, (*opened)[2])
+	expect.Contains(t, finance, "To pay: =C2=A3210")
+	expect.Contains(t, finance, markettest.Start.Format("2006-01")+".xlsx")
 
 	page.(ui.Reloader).Reload(m.Change{})
 	uitest.Button(d.Page(), "Rent emails").OnTapped()
 	uitest.Wants(t, d.Dialogs[2].Content, "Left out", "have been stopped")
-	uitest.Lacks(t, d.Dialogs[2].Content, "Exported")
+	uitest.Button(d.Dialogs[2].Content, "Email finance").OnTapped()
+	expect.Contains(t, contentOf(t, (*opened)[3]), "-copy.xlsx")
+}
+
+func TestEveryPaidHostIsEmailedFromOneFolder(t *testing.T) {
+	w, lead, _ := hostedForAWeek(t)
+	d := uitest.New(t)
+	d.Time, d.Pick = w.Now, filepath.Join(t.TempDir(), "rent.xlsx")
+	d.Do = func(c m.Command) (m.Receipt, error) { return lead.Do(t.Context(), c) }
+	page := payments.New(d, lead, ui.To(ui.PagePayments).Set("org", lead.Org).Set("month", markettest.Start.Format("2006-01")).Set("do", "export"))
+	d.Put(page)
+	d.Dialogs[0].Verbs[1].Do()
+	page.(ui.Reloader).Reload(m.Change{})
+	uitest.Press(t, d, "Mark as paid")
+	d.Dialogs[2].Verbs[1].Do()
+	page.(ui.Reloader).Reload(m.Change{})
+	uitest.Press(t, d, "Email paid hosts")
+	expect.Len(t, d.Drafts("priya*.eml"), 1)
+	expect.Len(t, d.Drafts("omar*.eml"), 1)
+}
+
+func contentOf(t *testing.T, path string) string {
+	content, err := os.ReadFile(path)
+	expect.NoError(t, err)
+	return string(content)
 }

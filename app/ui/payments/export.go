@@ -105,7 +105,7 @@ func (s *screen) save(m *payment.Month, record marketplace.Command, name, choice
 	write := m.ClerksWriter(format, choice == byStay, s.desk.Me().System, s.desk.Now())
 	file := deskwork.File{Title: "Save the list of rent owed", Name: name + "." + format, What: "The list"}
 	if !isCopy && len(m.List.Rows) > 0 {
-		file.Then = func() { s.offerEmails(m, true) }
+		file.Then = func() { s.offerEmails(m, &listFile{file.Name, write}) }
 	}
 	file.Save(s.desk, func(ctx context.Context, path string) error {
 		logged := func(w io.Writer) error {

@@ -30,7 +30,7 @@ func (s *screen) monthActions() (actions []fyne.CanvasObject) {
 		offer(false, "Save a copy", func() { s.export(recorded, true, "") })
 	}
 	if statements, _ := m.Statements(); len(statements) > 0 { // a month that has not been exported has none
-		offer(false, "Rent emails", func() { s.offerEmails(m, false) })
+		offer(false, "Rent emails", func() { s.offerEmails(m, nil) })
 	}
 	actions = append(actions, goodnews.OfRent(s.desk, s.data, hosts)...)
 	sum := hosts.Total()

@@ -300,10 +300,12 @@ func TestTheLetterToTheHost(t *testing.T) {
 
 	uitest.Wants(t, page, "on the Requests page")
 	tap(t, page, "Email the host")
+	verbs := d.Dialogs[len(d.Dialogs)-1].Verbs
+	verbs[1].Do()
 	if len(mail.opened) != 1 || mail.opened[0].Scheme != "mailto" || !strings.HasPrefix(mail.opened[0].String(), "mailto:host@example.org?subject=") {
 		t.Fatalf("opened %v", mail.opened)
 	}
-	tap(t, page, "Copy message")
+	verbs[0].Do()
 	text := before.Clipboard().Content()
 	for _, want := range []string{"Hello Amara Obi,\n\nCan a nurse stay in your room", "Quiet double room near the hospital", "14 nights", "GBP 96.00 a week. The trust has not yet recorded who pays the rent.", "Siân Rees\nRoyal Surrey NHS Foundation Trust"} {
 		if !strings.Contains(text, want) {
@@ -313,11 +315,9 @@ func TestTheLetterToTheHost(t *testing.T) {
 	if strings.Contains(text, "Ngozi") {
 		t.Error("the text names the guest")
 	}
-	before.Clipboard().SetContent("")
 	mail.err = marketplace.Errorf(marketplace.Unavailable, "no mail")
-	tap(t, page, "Email the host")
-	if before.Clipboard().Content() != text || !strings.Contains(d.Toasts[len(d.Toasts)-1], "could not open your email program") {
-		t.Errorf("without a mail program it said %q", d.Toasts)
+	if verbs[1].Do() || !strings.Contains(marketplace.Sentence(d.Failed[0]), "Copy the text") {
+		t.Errorf("without a mail program it said %q", d.Failed)
 	}
 }
 

@@ -7,7 +7,6 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/internal/launch"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
@@ -103,26 +102,7 @@ func (s *screen) sentBanner() fyne.CanvasObject {
 	letter := b.MailToHost(s.desk.Me(), s.desk.Reference(), marketplace.InstantOf(s.desk.Now()))
 	letter.Pays = b.pays
 	link, text := notice.MailToHost(b.notices, letter, marketplace.InstantOf(s.desk.Now()))
-	write := xwidget.NewIconButton(xwidget.Secondary, look.IconMail, "Email the host", func() { s.write(link, text) })
-	paste := xwidget.NewIconButton(xwidget.Quiet, look.IconCopy, "Copy message", func() {
-		s.copy(text, "The message has been copied. Paste it into an email or text message and send it to the host.")
-	})
-	write.Compact, paste.Compact = true, true
-	return xwidget.VBox(look.Space8, xwidget.NewBanner(xwidget.BannerSuccess, title, next), xwidget.Flow(look.Space8, write, paste))
-}
-
-// write opens the letter in the mail program; where there is none, it is copied.
-func (s *screen) write(link, text string) {
-	if launch.Link(link) != nil {
-		s.copy(text, "Settle could not open your email program, so it has copied the message instead. "+
-			"Paste it into an email or text message and send it to the host.")
-	} else if notice.NeedsPasting(link) {
-		s.copy(text, "The text is too long for a link, so it has been copied. Paste it into the email.")
-	}
-}
-
-// copy puts the text of the letter on the clipboard.
-func (s *screen) copy(text, toast string) {
-	fyne.CurrentApp().Clipboard().SetContent(text)
-	s.desk.Toast(toast, nil)
+	write := xwidget.NewIconButton(xwidget.Secondary, look.IconMail, "Email the host", func() { standing.WriteEmail(s.desk, "Email the host", link, text) })
+	write.Compact = true
+	return xwidget.VBox(look.Space8, xwidget.NewBanner(xwidget.BannerSuccess, title, next), xwidget.Flow(look.Space8, write))
 }

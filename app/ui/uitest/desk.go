@@ -4,6 +4,8 @@ package uitest
 
 import (
 	"context"
+	"net/url"
+	"path/filepath"
 	"testing"
 	"time"
 
@@ -39,6 +41,7 @@ type Desk struct {
 	Dialogs []Shown
 	Sheets  []Shown
 	Offered []string // the names that Save was offered
+	Data    string   // the data folder
 	Prefs   map[string]string
 	Exports []accesslog.Export // recorded for the access log
 
@@ -79,7 +82,7 @@ func NewFor(t testing.TB) *Desk {
 				marketplace.RoleLead | marketplace.RoleCoordinator | marketplace.RoleRegistrar},
 			Name: "Siân Rees", OrgName: "Royal Surrey NHS Foundation Trust", System: "Surrey rehearsal", Rehearsal: true,
 		},
-		Time: time.Date(2026, 11, 21, 9, 0, 0, 0, time.UTC), Prefs: map[string]string{},
+		Time: time.Date(2026, 11, 21, 9, 0, 0, 0, time.UTC), Prefs: map[string]string{}, Data: t.TempDir(),
 		work: ui.InlineWork(), reference: reference,
 	}
 	d.window = test.NewWindow(nil)
@@ -110,6 +113,7 @@ func (d *Desk) Me() marketplace.Me           { return d.Person }
 func (d *Desk) Now() time.Time               { return d.Time }
 func (d *Desk) Reference() *assets.Reference { return d.reference }
 func (d *Desk) Window() fyne.Window          { return d.window }
+func (d *Desk) DataFolder() string           { return d.Data }
 func (d *Desk) Work() *ui.Work               { return d.work }
 
 // Act records the command and runs done, or records the failure.
@@ -201,3 +205,28 @@ func (d *Desk) SetSetting(key, value string) { d.Prefs[key] = value }
 
 // Sharing implements [ui.Desk].
 func (d *Desk) Sharing() ui.Sharing { return d.Status }
+
+// Drafts returns the files in the outbox whose names match a pattern.
+func (d *Desk) Drafts(pattern string) []string {
+	files, _ := filepath.Glob(filepath.Join(d.Data, "outbox", "*", pattern)) // a bad pattern finds none
+	return files
+}
+
+// opener is a program that records what it is asked to open.
+type opener struct {
+	fyne.App
+	paths *[]string
+}
+
+func (o opener) OpenURL(to *url.URL) error {
+	*o.paths = append(*o.paths, to.Path)
+	return nil
+}
+
+// Opened records the files and folders that are opened in other programs, until the test ends.
+func Opened(t *testing.T) *[]string {
+	before, paths := fyne.CurrentApp(), new([]string)
+	fyne.SetCurrentApp(opener{before, paths})
+	t.Cleanup(func() { fyne.SetCurrentApp(before) })
+	return paths
+}

@@ -4,11 +4,16 @@ package app
 
 import (
 	"os"
+	"regexp"
 	"strings"
 	"testing"
 
+	"fyne.io/fyne/v2"
+
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/firstrun"
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
 )
@@ -46,9 +51,22 @@ func TestEveryControlOnEveryScreenHasALabel(t *testing.T) {
 		expect.NoError(t, err)
 		d.shell.Go(route)
 		d.wantLabels(columns[0])
+		wantNoTrustCodes(t, columns[0], d.window.Content())
 		delete(unvisited, route.Page)
 	}
 	for page := range unvisited {
 		t.Errorf("%s is not in scripts/screens.txt", page)
 	}
+}
+
+var trustCode = regexp.MustCompile(`.*\b(RA2|RTK|RTP|RXX)\b.*`)
+
+func wantNoTrustCodes(t *testing.T, screen string, page fyne.CanvasObject) {
+	words := uitest.Said(page)
+	for _, list := range uitest.All[*xwidget.Select](page) {
+		for _, o := range list.Options {
+			words += "\n" + o.Label + " " + o.Note
+		}
+	}
+	expect.Equal(t, trustCode.FindString(words), "", screen)
 }

@@ -94,7 +94,7 @@ func (n *Notice) addReminders(s *Script) {
 			s.add("By law", "Check each adult’s right to rent before they move in", n.whenToAsk()+
 				"for their share code. Use gov.uk/view-right-to-rent, or a British or Irish passport. Keep a dated copy, and tell us when it is done.")
 		case reminder == giveBankDetails:
-			s.add("Payment", "Our finance team will need your bank details", "Tell them how to send these safely.")
+			s.add("Payment", "We will tell you how to give finance your bank details", "")
 		case reminder == askForSafetyDates && n.needsElectrical:
 			s.add("Safety", "We need your gas and alarm check dates, and any electrical one", "")
 		case reminder == askForSafetyDates:

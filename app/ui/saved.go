@@ -1,8 +1,6 @@
 package ui
 
 import (
-	"path/filepath"
-
 	"settle.example/settle/app/internal/launch"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
@@ -15,11 +13,7 @@ func Saved(desk Desk, message, path string) {
 		desk.Toast(message, nil)
 		return
 	}
-	button := "Open"
-	if filepath.Ext(path) == "" {
-		button = "Open folder"
-	}
-	shell.over.toasts.Add(xwidget.Toast{Kind: xwidget.BannerSuccess, Message: message, Action: button, NoShortcut: true, OnAction: func() { OpenSaved(desk, path) }})
+	shell.over.toasts.Add(xwidget.Toast{Kind: xwidget.BannerSuccess, Message: message, Action: "Open", NoShortcut: true, OnAction: func() { OpenSaved(desk, path) }})
 }
 
 // OpenSaved opens a file or folder in its usual program.

@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/namedhelp"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
@@ -20,30 +21,26 @@ import (
 )
 
 type scheme struct {
-	*storetest.Scheme
+	*smallscheme.Scheme
+	lead  *storetest.Computer // at another trust, and cannot add members
 	desk  *uitest.Desk
 	guest m.ID
 }
 
 func newScheme(t *testing.T) *scheme {
-	d := uitest.New(t)
-	s := &scheme{Scheme: storetest.NewScheme(t, d.Now()), desk: d}
+	s := &scheme{Scheme: smallscheme.New(t)}
+	s.lead = s.Join("Megan Price", "RXX", m.RoleLead)
 	policy := safety.UsualPolicy()
 	policy.Required = true
-	s.Do(s.Coordinator, policy)
-	s.guest = s.record("Maria")
-	d.Person, d.Do = s.As(s.Lead)
-	d.SayYes = true
+	s.Do(s.Founder, policy)
+	s.guest = s.As(s.lead).Guest("Maria", 40)
+	s.desk = s.Desk(s.lead)
+	s.desk.SayYes = true
 	return s
 }
 
-func (s *scheme) record(name string) m.ID {
-	facts := m.ArrivalFacts{Group: "nurse", At: m.InstantOf(s.Now.AddDate(0, 0, 40)), Airport: "LHR", Nights: 28}
-	return s.Do(s.Lead, m.RecordArrival{Facts: facts, Personal: m.Personal{Given: name, Family: "Example"}}).Began[0]
-}
-
 func (s *scheme) showGuest() {
-	s.desk.Put(arrival.New(s.desk, s.Lead.Store, ui.ToID(ui.PageArrival, s.guest)))
+	s.desk.Put(arrival.New(s.desk, s.lead.Store, ui.ToID(ui.PageArrival, s.guest)))
 }
 
 func (s *scheme) tasks(c *storetest.Computer) []m.Task {
@@ -65,7 +62,7 @@ func (s *scheme) task(c *storetest.Computer, title string) *m.Task {
 func TestANamedBuddyIsAddedApprovedAndMatched(t *testing.T) {
 	s := newScheme(t)
 	d := s.desk
-	d.Put(matching.New(d, s.Lead.Store, ui.FindVolunteer(match.Need{Arrival: s.guest, Kind: m.OfferBuddy})))
+	d.Put(matching.New(d, s.lead.Store, ui.FindVolunteer(match.Need{Arrival: s.guest, Kind: m.OfferBuddy})))
 	uitest.Lacks(t, d.Page(), "View all offers")
 	uitest.Press(t, d, "Name a buddy")
 	form := d.Dialogs[0]
@@ -78,8 +75,8 @@ func TestANamedBuddyIsAddedApprovedAndMatched(t *testing.T) {
 
 	s.showGuest()
 	uitest.Wants(t, d.Page(), "Liza Cruz, 07700 900818", "waiting for a coordinator")
-	s.task(s.Lead, "Liza Cruz is waiting for a coordinator to add them as a volunteer")
-	s.Do(s.Coordinator, s.task(s.Coordinator, "Add Liza Cruz as a volunteer").Ways()[0].Do)
+	s.task(s.lead, "Liza Cruz is waiting for a coordinator to add them as a volunteer")
+	s.Do(s.Founder, s.task(s.Founder, "Add Liza Cruz as a volunteer").Ways()[0].Do)
 	_, err := d.Do(namedhelp.Match{Guest: s.guest, Kind: m.OfferBuddy})
 	expect.Equal(t, m.CodeOf(err), m.Refused)
 
@@ -88,7 +85,7 @@ func TestANamedBuddyIsAddedApprovedAndMatched(t *testing.T) {
 		uitest.Press(t, d, next)
 	}
 	expect.Len(t, d.Failed, 0)
-	guest, err := s.Lead.ArrivalDetail(t.Context(), s.guest)
+	guest, err := s.lead.ArrivalDetail(t.Context(), s.guest)
 	expect.NoError(t, err)
 	expect.Len(t, guest.Pairings, 1)
 	p := guest.Pairings[0]
@@ -97,12 +94,12 @@ func TestANamedBuddyIsAddedApprovedAndMatched(t *testing.T) {
 
 func TestOnlyThoseWhoMayKnowOfAStopHearThatAHelperIsDoubtful(t *testing.T) {
 	s := newScheme(t)
-	gary := s.Invite(s.Coordinator, m.InvitePerson{Name: "Gary Webb", Org: "RXX", Roles: m.RoleLead | m.RoleVolunteer})
-	other := s.Invite(s.Coordinator, m.InvitePerson{Name: "Olive Other", Org: "RTP", Roles: m.RoleLead})
-	s.Do(s.Lead, namedhelp.Note{Guest: s.guest, Kind: m.OfferMentor, Name: "Mr Gary Webb", Phone: "07700 900555"})
-	s.Do(s.Coordinator, safety.StopPlacements{Subject: gary.Person})
+	gary := s.Join("Gary Webb", "RXX", m.RoleLead|m.RoleVolunteer)
+	other := s.Join("Olive Other", "RTP", m.RoleLead)
+	s.Do(s.lead, namedhelp.Note{Guest: s.guest, Kind: m.OfferMentor, Name: "Mr Gary Webb", Phone: "07700 900555"})
+	s.Do(s.Founder, safety.StopPlacements{Subject: gary.Person})
 
-	s.task(s.Lead, "Mr Gary Webb may not be available")
+	s.task(s.lead, "Mr Gary Webb may not be available")
 	s.showGuest()
 	uitest.Wants(t, s.desk.Page(), "Mr Gary Webb may not be available")
 	uitest.Lacks(t, s.desk.Page(), "stopped", "Add volunteer")
@@ -112,10 +109,10 @@ func TestOnlyThoseWhoMayKnowOfAStopHearThatAHelperIsDoubtful(t *testing.T) {
 
 func TestNamedHelpersFollowAMerge(t *testing.T) {
 	s := newScheme(t)
-	twin := s.record("Maria")
-	s.Do(s.Lead, namedhelp.Note{Guest: twin, Kind: m.OfferBuddy, Name: "Liza Cruz", Phone: "07700 900818"})
-	s.Do(s.Lead, namedhelp.Note{Guest: s.guest, Kind: m.OfferMentor, Name: "Mona Reed", Phone: "07700 900222"})
-	s.Do(s.Lead, m.SamePerson{Arrival: s.guest, Other: twin})
-	expect.Contains(t, s.task(s.Coordinator, "Add Liza Cruz as a volunteer").Detail, "07700 900818")
-	expect.Contains(t, s.task(s.Coordinator, "Add Mona Reed as a volunteer").Detail, "07700 900222")
+	twin := s.As(s.lead).Guest("Maria", 40)
+	s.Do(s.lead, namedhelp.Note{Guest: twin, Kind: m.OfferBuddy, Name: "Liza Cruz", Phone: "07700 900818"})
+	s.Do(s.lead, namedhelp.Note{Guest: s.guest, Kind: m.OfferMentor, Name: "Mona Reed", Phone: "07700 900222"})
+	s.Do(s.lead, m.SamePerson{Arrival: s.guest, Other: twin})
+	expect.Contains(t, s.task(s.Founder, "Add Liza Cruz as a volunteer").Detail, "07700 900818")
+	expect.Contains(t, s.task(s.Founder, "Add Mona Reed as a volunteer").Detail, "07700 900222")
 }

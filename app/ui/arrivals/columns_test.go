@@ -30,18 +30,18 @@ type welcomed struct {
 
 func newWelcomed(t *testing.T) *welcomed {
 	w := &welcomed{Scheme: smallscheme.New(t)}
-	w.maria, w.pat = w.Guest("Maria", 1, "Visa awaited"), w.Member("Pat Lane")
+	w.maria, w.pat = w.GuestWithNote("Maria", 1, "Visa awaited"), w.Member("Pat Lane")
 	w.room = w.Room(w.pat)
 	w.stay = w.Book(w.room, w.maria, 1)
 	for name, facts := range map[string]m.OfferFacts{
 		"Gary Webb": {Kind: m.OfferPickup, Airports: []string{"LHR"}}, "Liza Cruz": {Kind: m.OfferBuddy},
 	} {
 		facts.Volunteer, facts.Capacity = w.Member(name), 1
-		offer := w.Do(w.Ann, m.MakeOffer{Facts: facts}).Began[0]
-		w.Do(w.Ann, m.AnswerPairing{Pairing: w.Do(w.Ann, m.AskVolunteer{Offer: offer, Arrival: w.maria}).Began[0], Accept: true})
+		offer := w.Do(w.Founder, m.MakeOffer{Facts: facts}).Began[0]
+		w.Do(w.Founder, m.AnswerPairing{Pairing: w.Do(w.Founder, m.AskVolunteer{Offer: offer, Arrival: w.maria}).Began[0], Accept: true})
 	}
 	w.Now = w.Now.AddDate(0, 0, 2)
-	w.Do(w.Ann, m.MarkArrived{Booking: w.stay, On: w.Today() - 1})
+	w.Do(w.Founder, m.MarkArrived{Booking: w.stay, On: w.Today() - 1})
 	return w
 }
 
@@ -55,7 +55,7 @@ var privateWords = []string{"Pat", "Gary", "Liza", "Visa awaited"}
 
 func TestArrivalsNamesTheHostDriverAndBuddy(t *testing.T) {
 	w := newWelcomed(t)
-	cells := grid(w.open(w.Ann)).Cells(0)
+	cells := grid(w.open(w.Founder)).Cells(0)
 	expect.Equal(t, cells[bedColumn:bedColumn+3], []xwidget.Cell{{Text: "With Pat Lane", Secondary: "Until 3 Feb"}, {Text: "Gary Webb"}, {Text: "Liza Cruz"}})
 	expect.Equal(t, cells[packColumn], xwidget.Cell{Text: "None sent"})
 	expect.Equal(t, cells[packColumn+1].Secondary, "Visa awaited", "under the warnings")
@@ -63,22 +63,22 @@ func TestArrivalsNamesTheHostDriverAndBuddy(t *testing.T) {
 
 func TestADriverFromOutsideSettleIsNamed(t *testing.T) {
 	w := &welcomed{Scheme: smallscheme.New(t)}
-	guest := w.Guest("Maria", 9, "")
-	w.Do(w.Ann, m.Arrange{Arrival: guest, Gap: m.GapPickup})
-	w.Do(w.Ann, m.EditPersonal{Arrival: guest, Edit: func(p *m.Personal) { p.MetBy = "Jo Marsh" }})
-	expect.Equal(t, grid(w.open(w.Ann)).Cells(0)[bedColumn+1].Text, "Jo Marsh")
+	guest := w.Guest("Maria", 9)
+	w.Do(w.Founder, m.Arrange{Arrival: guest, Gap: m.GapPickup})
+	w.Do(w.Founder, m.EditPersonal{Arrival: guest, Edit: func(p *m.Personal) { p.MetBy = "Jo Marsh" }})
+	expect.Equal(t, grid(w.open(w.Founder)).Cells(0)[bedColumn+1].Text, "Jo Marsh")
 }
 
 func TestARoomWithoutSafetyDatesNeedsCheckingBeforeAndAfterTheLanding(t *testing.T) {
 	w := &welcomed{Scheme: smallscheme.New(t)}
 	room := w.Room(w.Member("Pat Lane"), func(c *m.ListRoom) {
-		c.Safety, c.Facts.Pending, c.Facts.Import = m.RoomSafety{}, true, m.ImportKey(m.AggregateRoom, w.Ann.Actor.Org, "R1")
+		c.Safety, c.Facts.Pending, c.Facts.Import = m.RoomSafety{}, true, m.ImportKey(m.AggregateRoom, w.Founder.Org, "R1")
 	})
-	notices, err := w.Ann.Notices(t.Context(), w.Book(room, w.Guest("Kwame", 1, ""), 1))
+	notices, err := w.Founder.Notices(t.Context(), w.Book(room, w.Guest("Kwame", 1), 1))
 	expect.NoError(t, err)
-	w.Do(w.Ann, notices[len(notices)-1].Told(m.InstantOf(w.Now)))
+	w.Do(w.Founder, notices[len(notices)-1].Told(m.InstantOf(w.Now)))
 	for range 2 {
-		cell := grid(w.open(w.Ann)).Cells(0)[bedColumn]
+		cell := grid(w.open(w.Founder)).Cells(0)[bedColumn]
 		expect.Equal(t, cell.Text, "With Pat Lane")
 		expect.Equal(t, cell.Warning, "Safety dates", w.Now)
 		w.Now = w.Now.AddDate(0, 0, 1).Add(12 * time.Hour)
@@ -92,33 +92,30 @@ func TestNamesAreOnlyForThoseWhoMayKnowThem(t *testing.T) {
 		expect.NoError(t, err)
 		return len(list.People) > 0 && list.People[0].Private.Names != nil
 	}
-	join := func(name, org string, roles m.Roles) *storetest.Computer {
-		return w.Invite(w.Ann, m.InvitePerson{Name: name, Org: org, Roles: roles})
-	}
-	org := w.Ann.Actor.Org
-	colleague := join("Lea Second", org, m.RoleLead)
+	org := w.Founder.Org
+	colleague := w.Join("Lea Second", org, m.RoleLead)
 	expect.Equal(t, sees(colleague), true, "a lead at her trust")
-	expect.Equal(t, sees(join("Cora Third", "RTP", m.RoleCoordinator)), true, "a coordinator")
-	expect.Equal(t, sees(join("Otto Other", "RTP", m.RoleLead)), false, "another trust's lead")
+	expect.Equal(t, sees(w.Join("Cora Third", "RTP", m.RoleCoordinator)), true, "a coordinator")
+	expect.Equal(t, sees(w.Join("Otto Other", "RTP", m.RoleLead)), false, "another trust's lead")
 
-	w.Do(w.Ann, m.ChangeRoles{Person: w.pat, Org: org, Roles: m.RoleHost | m.RoleLead})
-	pat := w.Invite(w.Ann, m.InvitePerson{Person: w.pat})
+	w.Do(w.Founder, m.ChangeRoles{Person: w.pat, Org: org, Roles: m.RoleHost | m.RoleLead})
+	pat := w.Invite(w.Founder, m.InvitePerson{Person: w.pat})
 	expect.Equal(t, sees(pat), false, "her host")
-	w.Do(w.Ann, m.MarkLeft{Booking: w.stay, On: w.Today()})
+	w.Do(w.Founder, m.MarkLeft{Booking: w.stay, On: w.Today()})
 	w.Book(w.Room(w.Member("Ruth Bell")), w.maria, 0)
 	expect.Equal(t, grid(w.open(colleague)).Cells(0)[bedColumn].Text, "With Ruth Bell")
 	expect.Equal(t, sees(pat), false, "her former host")
 
-	w.Do(w.Ann, safety.StopPlacements{Subject: w.pat})
-	expect.Equal(t, []bool{sees(w.Ann), sees(colleague), sees(pat)}, []bool{false, false, false}, "after a move for her safety")
+	w.Do(w.Founder, safety.StopPlacements{Subject: w.pat})
+	expect.Equal(t, []bool{sees(w.Founder), sees(colleague), sees(pat)}, []bool{false, false, false}, "after a move for her safety")
 }
 
 func TestSavedListsAndWardSheetsHaveNoNamesOrNotes(t *testing.T) {
 	w := newWelcomed(t)
-	w.Do(w.Ann, m.NameTeam{Arrival: w.maria, Role: m.TeamManager, Name: "Cleo Marsh"})
-	list := fmt.Sprint(savedRows(t, w.open(w.Ann)))
+	w.Do(w.Founder, m.NameTeam{Arrival: w.maria, Role: m.TeamManager, Name: "Cleo Marsh"})
+	list := fmt.Sprint(savedRows(t, w.open(w.Founder)))
 
-	desk := w.open(w.Ann)
+	desk := w.open(w.Founder)
 	desk.Pick = filepath.Join(t.TempDir(), "starters")
 	uitest.Press(t, desk, "Save this list")
 	links := uitest.All[*xwidget.Link](desk.Dialogs[0].Content)
@@ -138,6 +135,6 @@ func TestSavedListsAndWardSheetsHaveNoNamesOrNotes(t *testing.T) {
 
 func TestABuddyWhoIsOnlyWrittenDownIsNamedButNotConfirmed(t *testing.T) {
 	w := &welcomed{Scheme: smallscheme.New(t)}
-	w.Do(w.Ann, m.EditPersonal{Arrival: w.Guest("Maria", 9, ""), Edit: func(p *m.Personal) { p.Buddy = "Liza Cruz" }})
-	expect.Equal(t, grid(w.open(w.Ann)).Cells(0)[bedColumn+2], xwidget.Cell{Text: "Liza Cruz", Warning: "Not confirmed"})
+	w.Do(w.Founder, m.EditPersonal{Arrival: w.Guest("Maria", 9), Edit: func(p *m.Personal) { p.Buddy = "Liza Cruz" }})
+	expect.Equal(t, grid(w.open(w.Founder)).Cells(0)[bedColumn+2], xwidget.Cell{Text: "Liza Cruz", Warning: "Not confirmed"})
 }

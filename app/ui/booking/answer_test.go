@@ -7,50 +7,53 @@ import (
 	"settle.example/settle/app/ui/booking"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/internal/test/office"
+	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
 	m "settle.example/settle/marketplace"
 )
 
-func roomsFree(o *office.Office, nights m.Range) int {
-	hits, err := o.Lead.FindRooms(o.T.Context(), m.RoomSearch{Dates: nights})
-	expect.NoError(o.T, err)
+func roomsFree(s *smallscheme.Scheme, nights m.Range) int {
+	hits, err := s.Founder.FindRooms(s.T.Context(), m.RoomSearch{Dates: nights})
+	expect.NoError(s.T, err)
 	return len(hits)
 }
 
 func TestNightsThatAHostCannotOfferAreNeverFree(t *testing.T) {
-	o := office.New(t, true)
-	_, id := o.Book(o.Lead, "Maria", 10)
-	nights := o.Booking(id).Dates
-	o.Online = []*storetest.Computer{o.Lead}
-	openChange(o, o.Lead, id)
-	o.Choose("Cancel the booking")
-	uitest.Wants(t, o.Dialog().Content, "will become available", "Please also")
-	o.Choose("The host")
-	o.Choose(m.ReasonDatesNoLongerFree.Label())
-	uitest.Wants(t, o.Dialog().Content, "will be blocked")
-	uitest.Lacks(t, o.Dialog().Content, "Please also")
-	o.Press("Cancel booking")
-	expect.Equal(t, o.Booking(id).State, m.StateCancelled)
-	expect.Equal(t, roomsFree(o, nights), 0)
+	s := smallscheme.New(t)
+	room := s.Room(s.Join("Ruth Adams", "RA2", m.RoleHost).Person)
+	id := s.Book(room, s.Guest("Maria", 10), 10)
+	nights := s.Booking(id).Dates
+	s.Online = []*storetest.Computer{s.Founder}
+	d := openChange(s, s.Founder, id)
+	uitest.Choose(t, d, "Cancel the booking")
+	uitest.Wants(t, d.LastDialog().Content, "will become available", "Please also")
+	uitest.Choose(t, d, "The host")
+	uitest.Choose(t, d, m.ReasonDatesNoLongerFree.Label())
+	uitest.Wants(t, d.LastDialog().Content, "will be blocked")
+	uitest.Lacks(t, d.LastDialog().Content, "Please also")
+	uitest.Answer(t, d, "Cancel booking")
+	expect.Equal(t, s.Booking(id).State, m.StateCancelled)
+	expect.Equal(t, roomsFree(s, nights), 0)
 
-	o.Online = append(o.Online, o.Host)
-	o.Share()
-	expect.Equal(t, roomsFree(o, nights), 0)
-	o.Do(o.Host, m.OpenDates{Room: o.Room, Ranges: []m.Range{nights}})
-	expect.Equal(t, roomsFree(o, nights), 1)
+	s.Online = append(s.Online, s.AnswersFor(room))
+	s.Share()
+	expect.Equal(t, roomsFree(s, nights), 0)
+	s.Do(s.AnswersFor(room), m.OpenDates{Room: room, Ranges: []m.Range{nights}})
+	expect.Equal(t, roomsFree(s, nights), 1)
 }
 
 func TestDecliningUnavailableDatesBlocksThemUnlessAnotherGuestWantsThem(t *testing.T) {
-	o := office.New(t, true)
-	_, first := o.Request(o.Lead, "Maria", 10)
-	_, second := o.Request(o.Lead, "Blessing", 10)
-	o.Do(o.Host, m.DeclineBooking{Booking: first, Reason: m.ReasonDatesNoLongerFree})
-	expect.Len(t, o.Listing().Blocks, 0)
+	s := smallscheme.New(t)
+	room := s.Room(s.Join("Ruth Adams", "RA2", m.RoleHost).Person)
+	first := s.Request(room, s.Guest("Maria", 10), 10)
+	second := s.Request(room, s.Guest("Blessing", 10), 10)
+	s.Do(s.AnswersFor(room), m.DeclineBooking{Booking: first, Reason: m.ReasonDatesNoLongerFree})
+	expect.Len(t, s.Listing(room).Blocks, 0)
 
-	o.Sit(o.Host).Put(booking.New(o.Desk, o.Host.Store, ui.ToID(ui.PageBooking, second).Set("do", "decline")))
-	o.Choose(m.ReasonDatesNoLongerFree.Label())
-	uitest.Wants(t, o.Dialog().Content, "will be blocked")
-	o.Press("Decline")
-	expect.Equal(t, roomsFree(o, o.Booking(second).Dates), 0)
+	d := s.Desk(s.AnswersFor(room))
+	d.Put(booking.New(d, s.AnswersFor(room).Store, ui.ToID(ui.PageBooking, second).Set("do", "decline")))
+	uitest.Choose(t, d, m.ReasonDatesNoLongerFree.Label())
+	uitest.Wants(t, d.LastDialog().Content, "will be blocked")
+	uitest.Answer(t, d, "Decline")
+	expect.Equal(t, roomsFree(s, s.Booking(second).Dates), 0)
 }

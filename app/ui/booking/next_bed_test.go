@@ -8,78 +8,81 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/internal/test/office"
+	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
 	m "settle.example/settle/marketplace"
 )
 
-func openChange(o *office.Office, at *storetest.Computer, id m.ID) {
-	o.Sit(at).Put(booking.New(o.Desk, at.Store, ui.ChangeDates(id, m.Range{})))
+func openChange(s *smallscheme.Scheme, at *storetest.Computer, id m.ID) *uitest.Desk {
+	d := s.Desk(at)
+	d.Put(booking.New(d, at.Store, ui.ChangeDates(id, m.Range{})))
+	return d
 }
 
-func guestOf(o *office.Office, id m.ID) m.ArrivalDetail {
-	guest, err := o.Lead.ArrivalDetail(o.T.Context(), id)
-	expect.NoError(o.T, err)
-	return guest
-}
-
-func leaveEarly(o *office.Office) {
-	o.Choose("The guest has left")
-	o.Choose(m.ReasonPlansChanged.Label())
-	o.Press("Record departure")
+func leaveEarly(t *testing.T, d *uitest.Desk) {
+	t.Helper()
+	uitest.Choose(t, d, "The guest has left")
+	uitest.Choose(t, d, m.ReasonPlansChanged.Label())
+	uitest.Answer(t, d, "Record departure")
 }
 
 func TestAnEarlyDepartureAsksWhereTheGuestWent(t *testing.T) {
 	for answer, then := range map[string]string{"Their own home": "", "Hotel or family": "Save"} {
 		t.Run(answer, func(t *testing.T) {
-			o := office.New(t, false)
-			guest, id := o.MoveIn("Anju")
-			openChange(o, o.Lead, id)
-			leaveEarly(o)
-			expect.Equal(t, guestOf(o, guest).BedGap.Kind, m.GapBed)
-			if o.Press(answer); then != "" {
-				o.Press(then)
+			s := smallscheme.New(t)
+			room := s.Room(s.Member("Ruth Adams"))
+			guest := s.Guest("Anju", 1)
+			id := s.MoveIn(room, guest)
+			d := openChange(s, s.Founder, id)
+			leaveEarly(t, d)
+			expect.Equal(t, s.Arrival(guest).BedGap.Kind, m.GapBed)
+			if uitest.Answer(t, d, answer); then != "" {
+				uitest.Answer(t, d, then)
 			}
-			expect.Equal(t, guestOf(o, guest).BedGap, m.Gap{})
+			expect.Equal(t, s.Arrival(guest).BedGap, m.Gap{})
 		})
 	}
 }
 
 func TestAnEarlierLeavingDateAsksWhereTheGuestIsGoing(t *testing.T) {
-	o := office.New(t, false)
-	_, id := o.MoveIn("Anju")
-	openChange(o, o.Lead, id)
-	uitest.All[*xwidget.DateRangeField](o.Dialog().Content)[0].SetValue((o.Today() - 7).Time(), (o.Today() - 1).Time())
-	o.Press("Save change")
-	expect.Equal(t, o.Dialog().Title, "Where is Anju Santos going?")
-	o.Press("Find a room")
-	expect.Equal(t, o.Desk.Routes[0].Get("arrive"), o.Today().String())
+	s := smallscheme.New(t)
+	room := s.Room(s.Member("Ruth Adams"))
+	id := s.MoveIn(room, s.Guest("Anju", 1))
+	d := openChange(s, s.Founder, id)
+	uitest.All[*xwidget.DateRangeField](d.LastDialog().Content)[0].SetValue((s.Today() - 7).Time(), (s.Today() - 1).Time())
+	uitest.Answer(t, d, "Save change")
+	expect.Equal(t, d.LastDialog().Title, "Where is Anju Example going?")
+	uitest.Answer(t, d, "Find a room")
+	expect.Equal(t, d.Routes[0].Get("arrive"), s.Today().String())
 }
 
 func TestAHostIsNotAskedWhereAGuestWent(t *testing.T) {
-	o := office.New(t, true)
-	_, id := o.MoveIn("Anju")
-	openChange(o, o.Host, id)
-	for _, option := range uitest.All[*xwidget.Select](o.Dialog().Content)[0].Options {
+	s := smallscheme.New(t)
+	room := s.Room(s.Join("Ruth Adams", "RA2", m.RoleHost).Person)
+	id := s.MoveIn(room, s.Guest("Anju", 1))
+	d := openChange(s, s.AnswersFor(room), id)
+	for _, option := range uitest.All[*xwidget.Select](d.LastDialog().Content)[0].Options {
 		expect.Equal(t, option.Label == "Move to another room" || option.Label == "Move to a hotel or family", false)
 	}
-	leaveEarly(o)
-	expect.Equal(t, o.Booking(id).State, m.StateEndedEarly)
-	expect.Equal(t, o.Dialog().Closed, true)
+	leaveEarly(t, d)
+	expect.Equal(t, s.Booking(id).State, m.StateEndedEarly)
+	expect.Equal(t, d.LastDialog().Closed, true)
 }
 
 func TestAHotelCanBeRecordedForAGuestWhoIsStaying(t *testing.T) {
-	o := office.New(t, false)
-	guest, id := o.MoveIn("Anju")
-	openChange(o, o.Lead, id)
-	o.Choose("Move to another room")
-	uitest.Button(o.Desk.Sheets[0].Content, "Record a hotel").OnTapped()
-	o.Press("Save")
-	expect.Equal(t, guestOf(o, guest).Arranged[0].Days, m.Range{From: o.Today(), To: o.Today() + 21})
-	expect.Equal(t, o.Booking(id).State, m.StateArrived)
-	o.Press("They have left")
-	o.Choose(m.ReasonPlansChanged.Label())
-	o.Press("Record departure")
-	expect.Equal(t, o.Booking(id).State, m.StateEndedEarly)
-	expect.Equal(t, o.Dialog().Closed, true) // she has a bed, so there is nothing to ask
+	s := smallscheme.New(t)
+	room := s.Room(s.Member("Ruth Adams"))
+	guest := s.Guest("Anju", 1)
+	id := s.MoveIn(room, guest)
+	d := openChange(s, s.Founder, id)
+	uitest.Choose(t, d, "Move to another room")
+	uitest.Button(d.Sheets[0].Content, "Record a hotel").OnTapped()
+	uitest.Answer(t, d, "Save")
+	expect.Equal(t, s.Arrival(guest).Arranged[0].Days, m.Range{From: s.Today(), To: s.Today() + 21})
+	expect.Equal(t, s.Booking(id).State, m.StateArrived)
+	uitest.Answer(t, d, "They have left")
+	uitest.Choose(t, d, m.ReasonPlansChanged.Label())
+	uitest.Answer(t, d, "Record departure")
+	expect.Equal(t, s.Booking(id).State, m.StateEndedEarly)
+	expect.Equal(t, d.LastDialog().Closed, true) // she has a bed, so there is nothing to ask
 }

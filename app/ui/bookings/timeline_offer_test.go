@@ -176,10 +176,10 @@ func TestARoomOnlySuitsSomeoneIfNothingIsLeftToCheck(t *testing.T) {
 	s := smallscheme.New(t)
 	david := s.Member("David Hart")
 	room := s.Room(david, func(c *m.ListRoom) { c.Words.Pets = "Two cats" })
-	s.Do(s.Ann, safety.Approve{People: []m.ID{david}, Checks: safety.UsualPolicy().Host})
+	s.Do(s.Founder, safety.Approve{People: []m.ID{david}, Checks: safety.UsualPolicy().Host})
 	chart := func(guest m.ID) []xwidget.TimelineRow {
-		d := s.Desk(s.Ann)
-		d.Put(bookings.New(d, s.Ann.Store, ui.To(ui.PageBookings).SetID("arrival", guest)))
+		d := s.Desk(s.Founder)
+		d.Put(bookings.New(d, s.Founder.Store, ui.To(ui.PageBookings).SetID("arrival", guest)))
 		rows := find[*xwidget.Timeline](t, d).Rows()
 		return rows[len(rows)-2:]
 	}
@@ -188,7 +188,7 @@ func TestARoomOnlySuitsSomeoneIfNothingIsLeftToCheck(t *testing.T) {
 	for note, heading := range map[string]string{
 		"": "Suits Maria", "Female household please, allergic to cats": "Available for Maria", "Needs to be near a mosque": "Available for Maria",
 	} {
-		guest = s.Guest("Maria", 9, note)
+		guest = s.GuestWithNote("Maria", 9, note)
 		rows := chart(guest)
 		expect.Equal(t, []string{rows[0].Title, rows[1].Title, rows[1].Note}, []string{heading, name, "Pets: Two cats · 2 adults"}, note)
 	}

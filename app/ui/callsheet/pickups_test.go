@@ -8,7 +8,7 @@ import (
 	"settle.example/settle/app/ui/callsheet"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
-	scheme "settle.example/settle/internal/test/office"
+	"settle.example/settle/internal/test/smallscheme"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/today"
 )
@@ -24,33 +24,35 @@ func TestADriverWhoExpectsAnotherFlightIsPhonedInTime(t *testing.T) {
 		"both are far off":             {10, 14, 0, false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			o := scheme.New(t, false)
-			id := o.Guest(o.Lead, "Maria", c.was)
+			s := smallscheme.New(t)
+			id := s.Guest("Maria", c.was)
 			meet := m.Batch{Commands: []m.Command{
 				m.Arrange{Arrival: id, Gap: m.GapPickup},
 				m.EditPersonal{Arrival: id, Edit: func(p *m.Personal) { p.SetPickup(m.Personal{MetBy: "Gary Webb", MetByPhone: "07700 900301"}) }},
 			}}
-			o.Do(o.Lead, meet)
-			guest, err := o.Lead.ArrivalDetail(t.Context(), id)
+			s.Do(s.Founder, meet)
+			guest, err := s.Founder.ArrivalDetail(t.Context(), id)
 			expect.NoError(t, err)
 			facts := guest.Seen().Facts
-			facts.At = m.InstantOf(o.Now.AddDate(0, 0, c.now))
-			o.Do(o.Lead, m.ChangeArrival{Arrival: id, Facts: facts})
-			o.Now = o.Now.AddDate(0, 0, c.wait)
+			facts.At = m.InstantOf(s.Now.AddDate(0, 0, c.now))
+			s.Do(s.Founder, m.ChangeArrival{Arrival: id, Facts: facts})
+			s.Now = s.Now.AddDate(0, 0, c.wait)
 
-			agenda, err := o.Lead.Agenda(t.Context(), today.Query{Urgent: true, Limit: 50})
+			agenda, err := s.Founder.Agenda(t.Context(), today.Query{Urgent: true, Limit: 50})
 			expect.NoError(t, err)
 			namesGary := func(task m.Task) bool { return strings.Contains(task.Title, "Gary Webb") }
 			expect.Equal(t, slices.ContainsFunc(agenda.Tasks, namesGary), c.urgent)
-			o.Sit(o.Lead).Put(callsheet.New(o.Desk, o.Lead.Store))
-			uitest.Wants(t, o.Desk.Page(), "Gary Webb", "07700 900301", "Update pickup")
+			d := s.Desk(s.Founder)
+			d.Put(callsheet.New(d, s.Founder.Store))
+			uitest.Wants(t, d.Page(), "Gary Webb", "07700 900301", "Update pickup")
 
-			o.Do(o.Lead, meet)
-			guest, err = o.Lead.ArrivalDetail(t.Context(), id)
+			s.Do(s.Founder, meet)
+			guest, err = s.Founder.ArrivalDetail(t.Context(), id)
 			expect.NoError(t, err)
 			expect.Len(t, guest.Arranged, 1)
-			o.Sit(o.Lead).Put(callsheet.New(o.Desk, o.Lead.Store))
-			uitest.Lacks(t, o.Desk.Page(), "Gary Webb")
+			d = s.Desk(s.Founder)
+			d.Put(callsheet.New(d, s.Founder.Store))
+			uitest.Lacks(t, d.Page(), "Gary Webb")
 		})
 	}
 }

@@ -228,24 +228,24 @@ func TestHelpNamesTheEmailButton(t *testing.T) {
 
 func TestARowAndItsTaskShowTheLastCallUntilSomeoneAnswers(t *testing.T) {
 	s := smallscheme.New(t)
-	s.Request(s.Room(s.Member("Imran Shah")), s.Guest("Maria", 20, ""), 20)
+	s.Request(s.Room(s.Member("Imran Shah")), s.Guest("Maria", 20), 20)
 	call := func() *notice.Notice {
-		sheet, err := s.Ann.Notices(t.Context(), m.ID{})
+		sheet, err := s.Founder.Notices(t.Context(), m.ID{})
 		expect.NoError(t, err)
 		return &sheet[0]
 	}
 	shown := func() (row, task string) {
-		d := s.Desk(s.Ann)
-		d.Put(callsheet.New(d, s.Ann.Store))
+		d := s.Desk(s.Founder)
+		d.Put(callsheet.New(d, s.Founder.Store))
 		if grids := uitest.All[*xwidget.Grid](d.Page()); len(grids) > 0 && grids[0].Len() > 0 {
 			row = grids[0].Cells(0)[2].Secondary
 		}
-		d.Put(home.New(d, s.Ann.Store, ui.To(ui.PageHome)))
+		d.Put(home.New(d, s.Founder.Store, ui.To(ui.PageHome)))
 		return row, uitest.Said(d.Page())
 	}
 	for _, clock := range []string{"10:15", "11:15"} {
 		s.Now, _ = time.Parse(time.DateTime, "2027-01-05 "+clock+":00")
-		s.Do(s.Ann, call().NoAnswer())
+		s.Do(s.Founder, call().NoAnswer())
 		row, task := shown()
 		expect.Equal(t, row, "No answer at "+clock)
 		expect.Contains(t, task, "No answer at "+clock)
@@ -253,7 +253,7 @@ func TestARowAndItsTaskShowTheLastCallUntilSomeoneAnswers(t *testing.T) {
 	s.Now = s.Now.AddDate(0, 0, 1)
 	row, _ := shown()
 	expect.Equal(t, row, "No answer on 5 January at 11:15")
-	s.Do(s.Ann, call().Told(m.InstantOf(s.Now)))
+	s.Do(s.Founder, call().Told(m.InstantOf(s.Now)))
 	row, task := shown()
 	expect.Lacks(t, row+task, "No answer")
 }

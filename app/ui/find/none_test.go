@@ -7,17 +7,16 @@ import (
 	"settle.example/settle/app/ui/find"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/internal/test/office"
+	"settle.example/settle/internal/test/smallscheme"
 )
 
 func TestWithNoRoomLeftALeadCanRecordAHotel(t *testing.T) {
-	o := office.New(t, false)
-	o.Book(o.Lead, "Maria", 10)
-	id := o.Guest(o.Lead, "Blessing", 10)
-	o.Sit(o.Lead).Put(find.New(o.Desk, o.Lead.Store, ui.To(ui.PageFind).SetID("arrival", id)))
-	uitest.Press(t, o.Desk, "Record a hotel")
-	o.Press("Save")
-	guest, err := o.Lead.ArrivalDetail(t.Context(), id)
-	expect.NoError(t, err)
-	expect.Equal(t, guest.BedArranged, true)
+	s := smallscheme.New(t)
+	s.Book(s.Room(s.Member("Ruth Adams")), s.Guest("Maria", 10), 10)
+	id := s.Guest("Blessing", 10)
+	d := s.Desk(s.Founder)
+	d.Put(find.New(d, s.Founder.Store, ui.To(ui.PageFind).SetID("arrival", id)))
+	uitest.Press(t, d, "Record a hotel")
+	uitest.Answer(t, d, "Save")
+	expect.Equal(t, s.Arrival(id).BedArranged, true)
 }

@@ -14,8 +14,8 @@ import (
 
 // underToday returns the words of the first card.
 func underToday(s *smallscheme.Scheme) string {
-	d := s.Desk(s.Ann)
-	d.Put(home.New(d, s.Ann.Store, ui.To(ui.PageHome)))
+	d := s.Desk(s.Founder)
+	d.Put(home.New(d, s.Founder.Store, ui.To(ui.PageHome)))
 	_, words, _ := strings.Cut(uitest.Said(d.Page()), "Today")
 	for _, next := range []string{"This week", "Other tasks", "Your tasks", "Get started"} {
 		words, _, _ = strings.Cut(words, next)
@@ -25,17 +25,17 @@ func underToday(s *smallscheme.Scheme) string {
 
 func TestACallThatIsDueTodayIsUnderToday(t *testing.T) {
 	s := smallscheme.New(t)
-	kwame := s.Guest("Kwame", -1, "")
+	kwame := s.Guest("Kwame", -1)
 	booking := s.Book(s.Room(s.Member("David Hart")), kwame, 0)
 	for _, task := range []string{"right to rent", "Check that Kwame Example has arrived safely"} {
 		expect.Contains(t, underToday(s), task)
 	}
 
-	s.Do(s.Ann, m.MarkArrived{Booking: booking, On: s.Today()})
-	j, err := s.Ann.Journey(t.Context(), kwame)
+	s.Do(s.Founder, m.MarkArrived{Booking: booking, On: s.Today()})
+	j, err := s.Founder.Journey(t.Context(), kwame)
 	expect.NoError(t, err)
-	s.Do(s.Ann, j.Tick("checkin_1", m.StepDone, 0))
-	s.Do(s.Ann, m.PlanNextHome{Arrival: kwame, Home: m.NextHome{State: m.HomeNotNeeded}})
+	s.Do(s.Founder, j.Tick("checkin_1", m.StepDone, 0))
+	s.Do(s.Founder, m.PlanNextHome{Arrival: kwame, Home: m.NextHome{State: m.HomeNotNeeded}})
 	s.Now = s.Now.AddDate(0, 0, 26)
 	expect.Lacks(t, underToday(s), "after 4 weeks")
 	s.Now = s.Now.AddDate(0, 0, 1)

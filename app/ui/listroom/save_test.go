@@ -10,17 +10,19 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
 	m "settle.example/settle/marketplace"
 )
 
 // phonedOffer fills in the little that a host says on the phone.
-func phonedOffer(t *testing.T, d *uitest.Desk, s *storetest.Scheme, by *storetest.Computer) {
-	d.Person, d.Do = s.As(by)
+func phonedOffer(t *testing.T, s *smallscheme.Scheme, by *storetest.Computer) *uitest.Desk {
+	d := s.Desk(by)
 	d.Put(listroom.New(d, by.Store, ui.To(ui.PageListRoom).Set("whose", "new")))
 	fill(t, d, "Host’s full name", "Pat Lane")
 	fill(t, d, "Phone", "07700 900123")
 	fill(t, d, "Postcode", "GU2")
+	return d
 }
 
 func onlyRoom(t *testing.T, c *storetest.Computer) m.RoomDetail {
@@ -34,44 +36,42 @@ func onlyRoom(t *testing.T, c *storetest.Computer) m.RoomDetail {
 }
 
 func TestAPhonedOfferStaysADraftUntilItHasTheRest(t *testing.T) {
-	d := uitest.New(t)
-	s := storetest.NewScheme(t, d.Now())
-	phonedOffer(t, d, s, s.Lead)
+	s := smallscheme.New(t)
+	lead := s.Join("Megan Price", "RXX", m.RoleLead)
+	d := phonedOffer(t, s, lead)
 	fill(t, d, "Weekly rent", "110")
 	uitest.Press(t, d, "Save host and room")
-	room := onlyRoom(t, s.Lead)
-	d.Put(myrooms.New(d, s.Lead.Store, ui.To(ui.PageMyRooms)))
+	room := onlyRoom(t, lead)
+	d.Put(myrooms.New(d, lead.Store, ui.To(ui.PageMyRooms)))
 	uitest.Wants(t, d.Page(), "Pat Lane")
 
-	s.Do(s.Coordinator, m.AddAwaitedHost{Room: room.ID})
-	expect.Equal(t, onlyRoom(t, s.Lead).State, m.RoomDraft)
-	d.Put(listroom.New(d, s.Lead.Store, ui.ToID(ui.PageListRoom, room.ID)))
+	s.Do(s.Founder, m.AddAwaitedHost{Room: room.ID})
+	expect.Equal(t, onlyRoom(t, lead).State, m.RoomDraft)
+	d.Put(listroom.New(d, lead.Store, ui.ToID(ui.PageListRoom, room.ID)))
 	uitest.Press(t, d, "Publish listing")
 	uitest.Wants(t, d.Page(), "Enter how many adults live in the home.")
-	expect.Equal(t, onlyRoom(t, s.Lead).State, m.RoomDraft)
+	expect.Equal(t, onlyRoom(t, lead).State, m.RoomDraft)
 }
 
 func TestACoordinatorSavesAPhonedOfferAsADraft(t *testing.T) {
-	d := uitest.New(t)
-	s := storetest.NewScheme(t, d.Now())
-	phonedOffer(t, d, s, s.Coordinator)
+	s := smallscheme.New(t)
+	d := phonedOffer(t, s, s.Founder)
 	uitest.Press(t, d, "Save as a draft")
-	room := onlyRoom(t, s.Coordinator)
+	room := onlyRoom(t, s.Founder)
 	expect.Equal(t, []any{room.HostName, room.State}, []any{"Pat Lane", m.RoomDraft})
 }
 
 func TestSafetyDatesAreSavedWithoutTheOtherAnswers(t *testing.T) {
-	d := uitest.New(t)
-	s := storetest.NewScheme(t, d.Now())
-	phonedOffer(t, d, s, s.Coordinator)
+	s := smallscheme.New(t)
+	d := phonedOffer(t, s, s.Founder)
 	fillOffer(t, d)
 	uitest.Press(t, d, "Add host and room")
-	page := ui.ToID(ui.PageListRoom, onlyRoom(t, s.Coordinator).ID).Set("step", "safety")
+	page := ui.ToID(ui.PageListRoom, onlyRoom(t, s.Founder).ID).Set("step", "safety")
 	save := func(answer func()) m.RoomDetail {
-		d.Put(listroom.New(d, s.Coordinator.Store, page))
+		d.Put(listroom.New(d, s.Founder.Store, page))
 		answer()
 		uitest.Press(t, d, "Save changes")
-		return onlyRoom(t, s.Coordinator)
+		return onlyRoom(t, s.Founder)
 	}
 
 	room := save(func() {
@@ -85,7 +85,7 @@ func TestSafetyDatesAreSavedWithoutTheOtherAnswers(t *testing.T) {
 
 	room = save(func() { fill(t, d, "Shared space", "shared") })
 	expect.Equal(t, []bool{room.Facts.Lacks().SafetyDates, room.Facts.Pending}, []bool{false, true})
-	agenda, err := s.Coordinator.Today(t.Context())
+	agenda, err := s.Founder.Today(t.Context())
 	expect.NoError(t, err)
 	expect.Contains(t, fmt.Sprint(agenda.Tasks), "missing: type of home; permission to let.")
 

@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/markettest"
@@ -102,24 +103,25 @@ func TestOneBoxOffersEveryErrand(t *testing.T) {
 }
 
 func TestANewVolunteerIsAddedWithTheirOfferOrWaitsForACoordinator(t *testing.T) {
-	desk := uitest.New(t)
-	s := storetest.NewScheme(t, desk.Now())
+	s := smallscheme.New(t)
+	lead := s.Join("Megan Price", "RXX", m.RoleLead)
+	var desk *uitest.Desk
 	save := func(by *storetest.Computer, name, email string) {
-		desk.Person, desk.Do = s.As(by)
+		desk = s.Desk(by)
 		desk.Put(offer.New(desk, by.Store, ui.To(ui.PageOffer).Set("volunteer", "new").Set("kind", "buddy")))
 		for label, text := range map[string]string{"Name": name, "Phone": "07700 900818", "Email": email} {
 			field[*xwidget.TextField](t, desk.Page(), label).SetText(text)
 		}
 		uitest.Press(t, desk, "Save offer")
 	}
-	save(s.Coordinator, "Liza Cruz", "")
+	save(s.Founder, "Liza Cruz", "")
 	uitest.Wants(t, desk.Page(), "Liza Cruz, Royal Surrey")
-	save(s.Coordinator, "Liza Cruz", "")
+	save(s.Founder, "Liza Cruz", "")
 	uitest.Wants(t, desk.Page(), "may already have a record")
 
-	save(s.Lead, "Mair Jones", "mair@example.org")
-	s.Do(s.Coordinator, m.AddAwaitedVolunteer{Email: "mair@example.org"})
-	offers, err := s.Lead.Offers(t.Context(), m.OfferFilter{})
+	save(lead, "Mair Jones", "mair@example.org")
+	s.Do(s.Founder, m.AddAwaitedVolunteer{Email: "mair@example.org"})
+	offers, err := lead.Offers(t.Context(), m.OfferFilter{})
 	expect.NoError(t, err)
 	expect.Len(t, offers, 2)
 }

@@ -14,19 +14,19 @@ import (
 func TestOnlyATrustThatPromisesIsAskedToSpeakOfVisas(t *testing.T) {
 	const plain, promise = "Introduce the Freedom to Speak Up guardian", "Speaking up will not affect your visa."
 	s := smallscheme.New(t)
-	anju := s.Guest("Anju", 9, "")
-	d := s.Desk(s.Ann)
-	d.Put(packscreen.New(d, s.Ann.Store, ui.ToID(ui.PagePack, anju)))
+	anju := s.Guest("Anju", 9)
+	d := s.Desk(s.Founder)
+	d.Put(packscreen.New(d, s.Founder.Store, ui.ToID(ui.PagePack, anju)))
 	uitest.Wants(t, d.Page(), "Check before you send")
 	uitest.Lacks(t, d.Page(), "affects a visa")
 
 	for _, c := range []struct{ org, text, title string }{
 		{"RTP", promise, plain},
-		{s.Ann.Actor.Org, promise, plain + ", and explain your trust’s promise about their visa"},
-		{s.Ann.Actor.Org, "", plain},
+		{s.Founder.Org, promise, plain + ", and explain your trust’s promise about their visa"},
+		{s.Founder.Org, "", plain},
 	} {
-		s.Do(s.Ann, m.SetWords{Org: c.org, Topic: m.TopicVisa, Text: c.text})
-		j, err := s.Ann.Journey(t.Context(), anju)
+		s.Do(s.Founder, m.SetWords{Org: c.org, Topic: m.TopicVisa, Text: c.text})
+		j, err := s.Founder.Journey(t.Context(), anju)
 		expect.NoError(t, err)
 		expect.Equal(t, j.Step("guardian_met").Title, c.title)
 	}

@@ -13,7 +13,7 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/internal/test/storetest"
+	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/marketplace"
 )
 
@@ -249,8 +249,8 @@ func TestPeopleListsWhoHoldsACopy(t *testing.T) {
 
 func TestSomeoneWithoutAComputerIsAddedWithTheirNumber(t *testing.T) {
 	d, _ := open(t, market(), ui.To(ui.PagePeople))
-	s := storetest.NewScheme(t, d.Now())
-	_, d.Do = s.As(s.Coordinator)
+	s := smallscheme.New(t)
+	d.Do = s.Desk(s.Founder).Do
 	uitest.Press(t, d, "Add a person")
 	roles := at[*xwidget.CheckGroup](t, d, "Roles")
 	expect.Len(t, roles.Values(), 0)
@@ -259,7 +259,7 @@ func TestSomeoneWithoutAComputerIsAddedWithTheirNumber(t *testing.T) {
 	at[*xwidget.RadioGroup](t, d, "How will they take part?").OnChanged(xwidget.Option{Value: "none"})
 	at[*xwidget.TextField](t, d, "Phone (optional)").SetText("07700 900818")
 	say(d)
-	contacts, err := s.Coordinator.Contacts(t.Context())
+	contacts, err := s.Founder.Contacts(t.Context())
 	expect.NoError(t, err)
 	var numbers string
 	for _, c := range contacts {

@@ -1,4 +1,4 @@
-// Package smallscheme sets up one trust on a real store, for the tests of screens.
+// Package smallscheme sets up a small scheme on real stores, for the tests of screens.
 package smallscheme
 
 import (
@@ -13,60 +13,97 @@ import (
 	"settle.example/settle/marketplace/sqlite"
 )
 
-// Scheme is run by Ann, who is its lead and coordinator.
+// Scheme is a new system at RA2. Its founder is a lead and coordinator, and adds its members, rooms and guests.
 type Scheme struct {
-	storetest.World
-	Ann *storetest.Computer
+	*storetest.World
+	Founder *storetest.Computer
+
+	lead     *storetest.Computer          // records and books guests
+	listedOn map[m.ID]*storetest.Computer // by room
 }
 
 // New starts at 04:00 on Tuesday 5 January 2027.
 func New(t *testing.T) *Scheme {
-	s := &Scheme{World: storetest.World{T: t, Now: time.Date(2027, 1, 5, 4, 0, 0, 0, time.UTC), Tick: time.Second}}
-	f := markettest.Founding(s.Today())
-	founding := sqlite.Founding{System: f.System, Person: f.Person, Org: f.Org, Roles: f.Roles | m.RoleLead, Rehearsal: true, Orgs: f.Orgs, Cap: f.Cap}
-	s.Ann = s.Add(sqlite.Found(t.Context(), t.TempDir(), founding, s.Options()))
-	return s
+	t.Helper()
+	w := &storetest.World{T: t, Now: time.Date(2027, 1, 5, 4, 0, 0, 0, time.UTC), Tick: time.Second}
+	f := markettest.Founding(m.DateOf(w.Now))
+	founding := sqlite.Founding{System: f.System, Person: f.Person, Org: f.Org, Roles: f.Roles, Rehearsal: true, Orgs: f.Orgs, Cap: f.Cap}
+	founder := w.Add(sqlite.Found(t.Context(), t.TempDir(), founding, w.Options()))
+	return &Scheme{World: w, Founder: founder, lead: founder, listedOn: map[m.ID]*storetest.Computer{}}
+}
+
+// As returns the same scheme, with another lead to record and book guests.
+func (s *Scheme) As(lead *storetest.Computer) *Scheme {
+	other := *s
+	other.lead = lead
+	return &other
 }
 
 // Today is the scheme's date.
 func (s *Scheme) Today() m.Date { return m.DateOf(s.Now) }
 
-// Desk returns an empty window for someone, at the scheme's time.
+// Desk returns an empty window for someone, at the scheme's time. Its commands are saved and shared.
 func (s *Scheme) Desk(on *storetest.Computer) *uitest.Desk {
+	s.T.Helper()
 	desk := uitest.New(s.T)
 	me, err := on.Me(s.T.Context())
 	expect.NoError(s.T, err)
 	desk.Person, desk.Time = me, s.Now
+	desk.Do = func(c m.Command) (m.Receipt, error) {
+		defer s.Share()
+		s.Now = s.Now.Add(s.Tick)
+		return on.Do(s.T.Context(), c)
+	}
 	return desk
+}
+
+// Join adds a member who has a computer.
+func (s *Scheme) Join(name, org string, roles m.Roles) *storetest.Computer {
+	s.T.Helper()
+	return s.Invite(s.Founder, m.InvitePerson{Name: name, Org: org, Roles: roles})
 }
 
 // Member adds a host and volunteer who does not use Settle.
 func (s *Scheme) Member(name string) m.ID {
-	return m.PersonOf(s.Do(s.Ann, m.ImportPerson{Name: name, Org: s.Ann.Actor.Org, Roles: m.ImportedRoles, Phone: "07700 900111"}).Refs[0])
+	return m.PersonOf(s.Do(s.Founder, m.ImportPerson{Name: name, Org: s.Founder.Org, Roles: m.ImportedRoles, Phone: "07700 900111"}).Refs[0])
 }
 
-// Room publishes a member's room in a home of 2 adults.
+// Room publishes a member's room in a home of 2 adults. A host who has a computer lists it there.
 func (s *Scheme) Room(host m.ID, edit ...func(*m.ListRoom)) m.ID {
+	on, listedFor := s.Founder, host
+	for _, computer := range s.Online {
+		if computer.Person == host {
+			on, listedFor = computer, m.ID{}
+		}
+	}
 	checked := s.Today() - 30
 	c := m.ListRoom{
 		Facts: m.RoomFacts{
 			Outcode: "GU2", Cell: m.Cell{Lat: 5124, Lon: -60}, Area: "Guildford", Bed: m.BedDouble, Bathroom: m.BathroomShared,
 			Shared: m.SharedYes, Guests: 1, Household: m.Household{Adults: 2}, Guards: m.Furnished,
 		},
-		Words: m.RoomWords{Title: "Spare room in Guildford"}, Contact: m.RoomContact{Phone: "07700 900111"}, Week: 11000, Live: true, For: host,
+		Words: m.RoomWords{Title: "Spare room in Guildford"}, Contact: m.RoomContact{Phone: "07700 900111"}, Week: 11000, Live: true, For: listedFor,
 		Safety: m.RoomSafety{VouchedBy: "Ward manager", Gas: checked, SmokeAlarm: checked, COAlarm: checked, Electrical: checked},
 	}
-	c.Facts.Home = s.Do(s.Ann, m.AddHome{For: host, LodgerLimit: 2, Address: "1 Mill " + host.String()[:6] + " Lane, Guildford GU2 7XX"}).Began[0]
+	c.Facts.Home = s.Do(on, m.AddHome{For: listedFor, LodgerLimit: 2, Address: "1 Mill " + host.String()[:6] + " Lane, Guildford GU2 7XX"}).Began[0]
 	for _, f := range edit {
 		f(&c)
 	}
-	return s.Do(s.Ann, c).Began[0]
+	room := s.Do(on, c).Began[0]
+	s.listedOn[room] = on
+	return room
 }
 
+// AnswersFor returns the computer that answers for a room: its host's, or the founder's if the host has none.
+func (s *Scheme) AnswersFor(room m.ID) *storetest.Computer { return s.listedOn[room] }
+
 // Guest records a nurse who lands in so many days, and needs 28 nights.
-func (s *Scheme) Guest(name string, inDays int, note string) m.ID {
-	return s.Do(s.Ann, m.RecordArrival{
-		Facts:    m.ArrivalFacts{Org: s.Ann.Actor.Org, Group: "nurse", At: m.InstantOf(s.Now.AddDate(0, 0, inDays).Add(6 * time.Hour)), Airport: "LHR", Nights: 28},
+func (s *Scheme) Guest(name string, inDays int) m.ID { return s.GuestWithNote(name, inDays, "") }
+
+// GuestWithNote is [Scheme.Guest] with a note from the lead.
+func (s *Scheme) GuestWithNote(name string, inDays int, note string) m.ID {
+	return s.Do(s.lead, m.RecordArrival{
+		Facts:    m.ArrivalFacts{Org: s.lead.Org, Group: "nurse", At: m.InstantOf(s.Now.AddDate(0, 0, inDays).Add(6 * time.Hour)), Airport: "LHR", Nights: 28},
 		Personal: m.Personal{Given: name, Family: "Example", Note: note},
 	}).Subjects[0]
 }
@@ -74,13 +111,49 @@ func (s *Scheme) Guest(name string, inDays int, note string) m.ID {
 // Request asks for a room for 28 nights, starting in so many days.
 func (s *Scheme) Request(room, guest m.ID, inDays m.Date) m.ID {
 	from := s.Today() + inDays
-	return s.Do(s.Ann, m.RequestBooking{Room: room, Arrivals: []m.ID{guest}, Dates: m.Range{From: from, To: from + 28}}).Began[0]
+	return s.Do(s.lead, m.RequestBooking{Room: room, Arrivals: []m.ID{guest}, Dates: m.Range{From: from, To: from + 28}}).Began[0]
 }
 
-// Book is [Scheme.Request], accepted by phone and confirmed.
+// Book is [Scheme.Request], accepted and confirmed. A host without a computer accepts by phone.
 func (s *Scheme) Book(room, guest m.ID, inDays m.Date) m.ID {
 	booking := s.Request(room, guest, inDays)
-	s.Do(s.Ann, m.AcceptBooking{Booking: booking, Via: m.ViaPhone})
-	s.Do(s.Ann, m.ConfirmBooking{Booking: booking})
+	accept := m.AcceptBooking{Booking: booking}
+	if s.AnswersFor(room) == s.Founder {
+		accept.Via = m.ViaPhone
+	}
+	s.Do(s.AnswersFor(room), accept)
+	s.Do(s.lead, m.ConfirmBooking{Booking: booking})
 	return booking
+}
+
+// MoveIn books a guest who lands tomorrow, and lets a week pass after they arrive.
+func (s *Scheme) MoveIn(room, guest m.ID) m.ID {
+	booking := s.Book(room, guest, 1)
+	s.Now = s.Now.AddDate(0, 0, 8)
+	s.Do(s.lead, m.MarkArrived{Booking: booking, On: s.Today() - 7})
+	return booking
+}
+
+// Arrival reads a guest on the founder's computer.
+func (s *Scheme) Arrival(id m.ID) m.ArrivalDetail {
+	s.T.Helper()
+	detail, err := s.Founder.ArrivalDetail(s.T.Context(), id)
+	expect.NoError(s.T, err)
+	return detail
+}
+
+// Booking reads a booking on the founder's computer.
+func (s *Scheme) Booking(id m.ID) m.BookingDetail {
+	s.T.Helper()
+	detail, err := s.Founder.BookingDetail(s.T.Context(), id)
+	expect.NoError(s.T, err)
+	return detail
+}
+
+// Listing reads a room on the founder's computer.
+func (s *Scheme) Listing(id m.ID) m.RoomDetail {
+	s.T.Helper()
+	detail, err := s.Founder.RoomDetail(s.T.Context(), id)
+	expect.NoError(s.T, err)
+	return detail
 }

@@ -1,0 +1,36 @@
+package bookings_test
+
+import (
+	"testing"
+
+	"settle.example/settle/app/ui/bookings"
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/stayed"
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/smallscheme"
+	m "settle.example/settle/marketplace"
+)
+
+func TestAPastStayThatHasNotEndedBecomesOneBooking(t *testing.T) {
+	s := smallscheme.New(t)
+	s.Room(s.Member("Ruth Adams"))
+	lead := s.Join("Sam Hart", "RA2", m.RoleLead)
+	s.As(lead).Guest("Maria", -10)
+	nights := m.Range{From: s.Today() - 10, To: s.Today() + 18}
+	d := s.Desk(lead)
+	d.Put(bookings.New(d, lead.Store, asList))
+	uitest.Press(t, d, "Record a past stay")
+	uitest.Choose(t, d, "Maria Example")
+	dates := uitest.All[*xwidget.DateRangeField](d.LastDialog().Content)[0]
+	dates.Arrive.SetText(nights.From.Long())
+	dates.Leave.SetText(nights.To.Long())
+	uitest.Answer(t, d, "Record stay")
+
+	rows, err := lead.Bookings(t.Context(), m.BookingFilter{})
+	expect.NoError(t, err)
+	expect.Len(t, rows, 1)
+	expect.Equal(t, rows[0].State, m.StateArrived)
+	expect.Equal(t, stayed.Dates(rows[0]), nights)
+	expect.Equal(t, d.LastDialog().Closed, true)
+}

@@ -39,10 +39,8 @@ func (x *correcting) bookAgain(r *Room, old *Booking) error {
 			return err
 		}
 	}
-	if x.Agreed && old.blocksNights() && r.MayChange(x.batch.System(), x.batch.Actor(), x.now.Date()) {
-		if err := x.batch.decide(OpenDates{Room: r.ID, Ranges: []Range{old.Dates}}); err != nil {
-			return err
-		}
+	if x.Agreed && old.blocksNights() && r.keptBy(x.batch.Actor().Device) { // this computer blocked them
+		x.batch.take(r.calendarDrafts(x.batch, []Range{old.Dates}, true))
 	}
 	v := released{x.batch, old.ID}
 	drafts, err := x.requestAgain(v, r, old, nights)

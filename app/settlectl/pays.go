@@ -78,7 +78,11 @@ func (c *paysCmd) Run(e *env) error {
 			return err
 		}
 		from := cmp.Or(c.From, marketplace.DateOf(e.time()))
-		terms, given, err := c.apply(payment.DefaultOn(facts, from).Terms, c.Payer, 0)
+		unchanged := payment.DefaultOn(facts, from).Terms
+		if all := payment.Defaults(facts); len(all) > 0 && from < all[0].From { // or moving it earlier would remove it
+			unchanged = all[0].Terms
+		}
+		terms, given, err := c.apply(unchanged, c.Payer, 0)
 		if err != nil {
 			return err
 		}

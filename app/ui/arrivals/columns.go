@@ -49,7 +49,7 @@ func (s *screen) needCell(p *roster.Person, want marketplace.Want) xwidget.Cell 
 	need = s.travel.corrected(p, want, need)
 	name := p.Private.Names[want]
 	if want == marketplace.WantBuddy && name != "" && p.Providers.Buddy.IsZero() { // a lead has only written her down
-		need = marketplace.Provided{State: marketplace.ProvisionToCheck, Label: "Not confirmed"}
+		need = marketplace.Provided{State: marketplace.ProvisionToCheck, Label: "Named"}
 	}
 	if name != "" && need.State != marketplace.ProvisionMissing {
 		return namedCell(name, want, need, p.Providers)

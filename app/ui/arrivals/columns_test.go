@@ -136,5 +136,5 @@ func TestSavedListsAndWardSheetsHaveNoNamesOrNotes(t *testing.T) {
 func TestABuddyWhoIsOnlyWrittenDownIsNamedButNotConfirmed(t *testing.T) {
 	w := &welcomed{Scheme: smallscheme.New(t)}
 	w.Do(w.Founder, m.EditPersonal{Arrival: w.Guest("Maria", 9), Edit: func(p *m.Personal) { p.Buddy = "Liza Cruz" }})
-	expect.Equal(t, grid(w.open(w.Founder)).Cells(0)[bedColumn+2], xwidget.Cell{Text: "Liza Cruz", Warning: "Not confirmed"})
+	expect.Equal(t, grid(w.open(w.Founder)).Cells(0)[bedColumn+2], xwidget.Cell{Text: "Liza Cruz", Warning: "Named"})
 }

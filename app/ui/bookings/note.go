@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/app/internal/bookcall"
 	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
@@ -20,7 +21,10 @@ const (
 )
 
 // stayChoices is where, and for whom, a stay can be noted.
-type stayChoices struct{ rooms, people []xwidget.Option }
+type stayChoices struct {
+	rooms, people []xwidget.Option
+	nights        map[string]marketplace.Range // that each person who has landed needed
+}
 
 // noteStay asks for nights that were slept without a booking.
 func (s *screen) noteStay() {
@@ -41,7 +45,11 @@ func (s *screen) noteStay() {
 		people, err := s.data.Arrivals(ctx, marketplace.ArrivalFilter{To: today + earlyDays, Closed: true, Desc: true, Limit: mostChoices})
 		away := func(a marketplace.ArrivalRow) marketplace.Date { return max(a.At.Date()-today, today-a.At.Date()) }
 		slices.SortStableFunc(people, func(a, b marketplace.ArrivalRow) int { return int(away(a) - away(b)) })
+		c.nights = map[string]marketplace.Range{}
 		for _, a := range people {
+			if needed := listing.For(a).Dates; needed.Valid() && needed.From < today && a.Booking.IsZero() {
+				c.nights[a.Arrival.String()] = needed
+			}
 			c.people = append(c.people, xwidget.Option{Value: a.Arrival.String(), Label: a.Name, Note: "arrival date " + a.At.Date().Long()})
 		}
 		return c, err
@@ -70,6 +78,7 @@ func (s *screen) showStayForm(c stayChoices, today marketplace.Date, own bool) {
 	where, room := choice("Which room did they stay in?", "Select a room", "", c.rooms)
 	when, nights := ui.NightsField(s.desk, marketplace.Range{From: today - 1, To: today})
 	price, rent := s.pastRent(where.Control.(*xwidget.Select), when.Control.(*xwidget.DateRangeField))
+	suggestNights(who.Control.(*xwidget.Select), when.Control.(*xwidget.DateRangeField), c.nights)
 	var dismiss func()
 	dismiss = ui.ActForm{
 		Title: "Record a past stay", Verb: "Record stay", Toast: "The stay has been recorded and will count towards the " +
@@ -90,6 +99,20 @@ func (s *screen) showStayForm(c stayChoices, today marketplace.Date, own bool) {
 			return note
 		},
 	}.ShowClosable(s.desk)
+}
+
+// suggestNights follows the choice of guest, until the user enters other dates.
+func suggestNights(who *xwidget.Select, dates *xwidget.DateRangeField, needed map[string]marketplace.Range) {
+	typed := func() string { return dates.Arrive.Text() + dates.Leave.Text() }
+	suggested := typed()
+	who.OnChanged = func(xwidget.Option) {
+		if nights, known := needed[who.Value()]; known && typed() == suggested {
+			dates.SetValue(nights.From.Time(), nights.To.Time())
+			dates.OnRange(nights.From.Time(), nights.To.Time())
+			suggested = typed()
+		}
+	}
+	who.OnChanged(xwidget.Option{})
 }
 
 // pastRent shows the rent that the room had on the first night, until the user enters another. read returns zero for that rent.

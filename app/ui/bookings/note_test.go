@@ -5,7 +5,6 @@ import (
 
 	"settle.example/settle/app/ui/bookings"
 	"settle.example/settle/app/ui/uitest"
-	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/stayed"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
@@ -21,10 +20,7 @@ func TestAPastStayThatHasNotEndedBecomesOneBooking(t *testing.T) {
 	d := s.Desk(lead)
 	d.Put(bookings.New(d, lead.Store, asList))
 	uitest.Press(t, d, "Record a past stay")
-	uitest.Choose(t, d, "Maria Example")
-	dates := uitest.All[*xwidget.DateRangeField](d.LastDialog().Content)[0]
-	dates.Arrive.SetText(nights.From.Long())
-	dates.Leave.SetText(nights.To.Long())
+	uitest.Choose(t, d, "Maria Example") // which suggests the nights that she needed
 	uitest.Answer(t, d, "Record stay")
 
 	rows, err := lead.Bookings(t.Context(), m.BookingFilter{})

@@ -196,5 +196,16 @@ func (a *answers) needsReport() bool { return a.lawFacts().NeedsElectricalReport
 func (a *answers) isBookable() bool { return a.Address != "" && a.Week > 0 && a.Adults > 0 }
 
 func (a *answers) lacksDates() bool {
-	return a.Smoke.IsZero() || !a.NoGas && a.Gas.IsZero() || !a.NoBurner && a.CO.IsZero() || a.needsReport() && a.Wiring.IsZero()
+	return a.lacksGasOrAlarmDates() || a.needsReport() && a.Wiring.IsZero()
+}
+
+func (a *answers) lacksGasOrAlarmDates() bool {
+	return a.Smoke.IsZero() || !a.NoGas && a.Gas.IsZero() || !a.NoBurner && a.CO.IsZero()
+}
+
+func (a *answers) missingDates() string {
+	if a.lacksGasOrAlarmDates() {
+		return "Some safety check dates are still missing."
+	}
+	return "It still needs the date of an electrical check."
 }

@@ -193,7 +193,7 @@ func (s *screen) change(all []marketplace.Command, a answers, live bool) {
 	if len(all) == 1 {
 		toast = "“" + a.Title + "” has been saved."
 		if s.room.Facts.Lacks().SafetyDates && a.lacksDates() {
-			toast += " Some safety check dates are still missing."
+			toast += " " + a.missingDates()
 		}
 		if live {
 			toast = s.desk.Sharing().WithDelay("The listing for “" + a.Title + "” is live. Recruitment leads can now request the room.")

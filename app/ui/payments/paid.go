@@ -34,7 +34,7 @@ func (s *screen) monthActions() (actions []fyne.CanvasObject) {
 	}
 	actions = append(actions, goodnews.OfRent(s.desk, s.data, hosts)...)
 	sum := hosts.Total()
-	allSent := len(hosts) > 0 && progress.State != rentpaid.Changed
+	allSent := len(hosts) > 0 && progress.IsAsListed()
 	if slices.ContainsFunc(hosts, func(b rentpaid.Balance) bool { return len(b.Payments) > 0 }) {
 		offer(false, "Mark as not paid", func() { s.askUnpaid(hosts) })
 	}

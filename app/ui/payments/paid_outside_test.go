@@ -39,4 +39,8 @@ func TestOneHostOfAStayEnteredLateCanBeMarkedAsPaidOutside(t *testing.T) {
 	uitest.Choose(t, d, "Only Ruth Adams, for December 2026 (£220.00)")
 	uitest.Answer(t, d, "Mark as paid")
 	expect.Equal(t, toPay(), map[string]m.Pence{"Omar Shah": 22000})
+
+	d.Put(payments.New(d, s.Founder.Store, ui.To(ui.PagePayments).Set("month", "2026-12")))
+	uitest.Wants(t, d.Page(), "To pay: £220.00", "Export December 2026")
+	uitest.Lacks(t, d.Page(), "adjusted")
 }

@@ -34,7 +34,7 @@ var columns = []xwidget.Column[row]{
 // asShown keeps other months' later changes out of a list that has been sent, because they wait for the next export.
 func asShown(m *payment.Month) *payment.Month {
 	recorded, err := m.Copy()
-	if err != nil || len(recorded.List.Rows) == 0 || m.Progress().State == rentpaid.Changed {
+	if err != nil || len(recorded.List.Rows) == 0 || !m.Progress().IsAsListed() {
 		return m
 	}
 	shown := *m

@@ -43,6 +43,9 @@ func (m Month) Name() string { return m.First.Time().Format("January 2006") }
 // NeverSent reports whether the month has ended, and has no list.
 func (m Month) NeverSent() bool { return m.Ended && m.State == NotSent }
 
+// IsAsListed reports whether the month's recorded list, if it has one, still has all its rent.
+func (m Month) IsAsListed() bool { return m.State != Changed && m.State != NotSent }
+
 // NewToFinance also includes a month that has more rent since it was marked as paid outside Settle.
 func (m Month) NewToFinance() bool { return m.NeverSent() || m.Outside && m.NotSent > 0 }
 

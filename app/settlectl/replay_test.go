@@ -46,6 +46,10 @@ func TestReleasedMonth(t *testing.T) {
 		for _, list := range []string{`"rooms","rooms.csv"`, `"rooms","over-cap.csv"`} {
 			steps = bytes.ReplaceAll(steps, []byte(list), []byte(list+`,"--all=supply=home"`))
 		}
+		// A trust's first answer about who pays covers all dates from 0.13.0, unless it gives one.
+		for terms, day := range map[string]string{`"--nights","21","--when","weekly"`: "2027-01-04", `"--payer","trust"`: "2027-01-05"} {
+			steps = bytes.ReplaceAll(steps, []byte(`"--json","pays",`+terms), []byte(`"--json","pays","--from=`+day+`",`+terms))
+		}
 		ids := map[string]string{}
 		for line := range bytes.Lines(steps) {
 			var then struct {

@@ -3,7 +3,10 @@ package bookcall
 import (
 	"errors"
 
+	"fyne.io/fyne/v2"
+
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/marketplace"
 )
@@ -21,6 +24,23 @@ func (f *stayForm) begun() (marketplace.BookCurrentStay, bool) {
 	c, _ := f.value()
 	stay := marketplace.BookCurrentStay{Room: c.Room, Arrivals: c.Arrivals, Nights: c.Dates}
 	return stay, f.s.hasBegun(c.Dates)
+}
+
+// reopen shows the dialog that suits other nights.
+func (s *booking) reopen(guest marketplace.ID, nights marketplace.Range) {
+	s.stay.Arrival, s.stay.Dates = guest, nights
+	s.load(s.open)
+}
+
+// alreadyHere leads to a stay from the landing. It is only shown for a guest who has landed and has had no bed since.
+func (h *hostCall) alreadyHere() fyne.CanvasObject {
+	guest := h.s.arrival
+	button := quiet("They have already moved in", func() {
+		h.close()
+		h.s.reopen(guest.Arrival, listing.For(*guest).Dates)
+	})
+	button.Hidden = guest == nil || !guest.Booking.IsZero() || guest.BedArranged || !h.s.hasBegun(listing.For(*guest).Dates)
+	return button
 }
 
 // begunWords says what booking such a stay will do.

@@ -43,3 +43,14 @@ func TestAStayInARoomThatIsNotOfferedIsAskedAbout(t *testing.T) {
 	o.bookThisStay()
 	expect.Equal(t, o.state(o.booking), m.StateArrived)
 }
+
+func TestACallAboutAGuestWhoHasLandedOffersHerWholeStay(t *testing.T) {
+	o := lateOffice(t)
+	o.stay.Dates.From = m.DateOf(o.Now)
+	o.open()
+	o.wants("If they already live in this room")
+	o.press("They have already moved in")
+	o.wants("moved in on 11 March 2027")
+	o.bookThisStay()
+	expect.Equal(t, o.state(o.booking), m.StateArrived)
+}

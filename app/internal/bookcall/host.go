@@ -50,7 +50,7 @@ func (h *hostCall) open() {
 	})
 	no := xwidget.NewButton(xwidget.Secondary, SaidNo, h.decline)
 	missed := xwidget.NewButton(xwidget.Secondary, NoAnswer, h.missed)
-	buttons := xwidget.Foot(h.problem, h.otherWays("Cancel", h.askFirst, h.email), xwidget.ButtonRow(h.yes, no, missed))
+	buttons := xwidget.Foot(h.problem, h.otherWays("Cancel", h.alreadyHere(), h.askFirst, h.email), xwidget.ButtonRow(h.yes, no, missed))
 	if h.details.Hidden {
 		h.present(phoneTitle(h.s.host), buttons, xwidget.Row(look.Space8, xwidget.Grow(h.subtitle), change), h.details, h.script)
 		return
@@ -64,8 +64,7 @@ func (h *hostCall) readQuestion(then func()) {
 	request, whole := h.form.value()
 	if _, begun := h.form.begun(); begun && whole { // there is no call to make
 		h.close()
-		h.s.stay.Arrival, h.s.stay.Dates = request.Arrivals[0], request.Dates
-		h.s.load(h.s.open)
+		h.s.reopen(request.Arrivals[0], request.Dates)
 		return
 	}
 	ui.Load(h.desk.Work(), &h.question, func(ctx context.Context) (phonecall.Question, error) {

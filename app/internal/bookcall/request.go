@@ -153,8 +153,7 @@ func (f *request) bookBegun() bool {
 		f.refresh()
 	case !begun:
 		f.close()
-		f.s.stay.Arrival, f.s.stay.Dates = c.Arrivals[0], c.Dates
-		f.s.load(f.s.open)
+		f.s.reopen(c.Arrivals[0], c.Dates)
 	default:
 		f.sending = true
 		f.problem.Hide()

@@ -80,7 +80,7 @@ func (s *screen) showStayForm(c stayChoices, today marketplace.Date, own bool) {
 	price, rent := s.pastRent(where.Control.(*xwidget.Select), when.Control.(*xwidget.DateRangeField))
 	suggestNights(who.Control.(*xwidget.Select), when.Control.(*xwidget.DateRangeField), c.nights)
 	var dismiss func()
-	dismiss = ui.ActForm{
+	form := ui.ActForm{
 		Title: "Record a past stay", Verb: "Record stay", Toast: "The stay has been recorded and will count towards the " +
 			"total number of nights.", Fields: []*xwidget.Field{who, where, when, price},
 		Body: "Use this for a stay that began without a booking. If there is already a booking, correct its dates instead.",
@@ -98,7 +98,8 @@ func (s *screen) showStayForm(c stayChoices, today marketplace.Date, own bool) {
 			}
 			return note
 		},
-	}.ShowClosable(s.desk)
+	}
+	dismiss = form.ShowClosable(s.desk)
 }
 
 // suggestNights follows the choice of guest, until the user enters other dates.

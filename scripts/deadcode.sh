@@ -5,7 +5,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-for_tests='^([^:]*/)?(markettest|storetest|replicatest|uitest|pdftest|simnet|memnet|expect|largesystem)/|func: (InlineWork|LogOf)$'
+for_tests='^([^:]*/)?(markettest|storetest|replicatest|uitest|pdftest|simnet|memnet|expect|largesystem|smallscheme)/|func: (InlineWork|LogOf)$'
 exported='^(app|assets|marketplace|sync)/.* func: [A-Z]\w*(\.[A-Z]\w*)?$'
 behind_exported='^app/(look/pairs|xwidget/(board|boardcard|donut|linechart|qrcode|stepper))\.go:'
 

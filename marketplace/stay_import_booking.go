@@ -176,7 +176,7 @@ func (r *Room) agreedDue(v View) ([]Draft, error) {
 }
 
 // sleptDue records the past nights of a stay that this computer imported, if the keeper gave its other nights to
-// somebody else first. Confirming it would have recorded them.
+// somebody else first.
 func (r *Room) sleptDue(v View) ([]Draft, error) {
 	for _, b := range r.Bookings {
 		if b.Consent.Device != v.Actor().Device || b.State != StateDeclined || b.Reason != ReasonDatesNoLongerFree {
@@ -189,8 +189,10 @@ func (r *Room) sleptDue(v View) ([]Draft, error) {
 		if agreed == nil {
 			continue
 		}
-		if b.beganEarlier() {
-			return b.keepPastNights(r.ID, b.Facts.Dates.From), nil
+		if b.beganEarlier() { // they were noted with the request, so the stay only has to end
+			if due, err := (MarkLeft{Booking: b.ID, On: b.Facts.Dates.From}).Decide(dryRun{v}); !isRefusal(err) {
+				return due, err
+			}
 		}
 		past := Range{agreed.From, b.Facts.Dates.From}
 		isNoted := func(o *Booking) bool { return o.Facts.Dates == past && slices.Equal(o.Facts.People, b.Facts.People) }

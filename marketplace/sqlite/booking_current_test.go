@@ -130,3 +130,12 @@ func TestAPastFirstNightDoesNotGetRoundAStop(t *testing.T) {
 		})
 	}
 }
+
+func TestAStayWhoseRemainingNightsWereTakenKeepsItsPastOnes(t *testing.T) {
+	p := newPlan(t)
+	p.beginsUnbooked()
+	do(t, p.host, m.BlockDates{Room: p.room, Ranges: []m.Range{{From: p.dates.To - 3, To: p.dates.To}}}) // not shared yet
+	p.do(p.founder, p.currentStay())
+	p.meet()
+	p.staysFor(p.lead, m.StateDeclined, m.Range{From: p.dates.From, To: p.dates.From + 10})
+}

@@ -115,6 +115,7 @@ type exported struct {
 	marked        rentpaid.Step
 	markers       []marketplace.DeviceID // every computer that has marked it, because their clocks may disagree
 	exceptions    []exception
+	joined        []marketplace.Ref // see joinPartial
 }
 
 // unreplaced returns the lists that no later one has replaced knowingly, oldest first.
@@ -159,7 +160,7 @@ func (b *Books) unreplaced() (all []*exported) {
 			list.exceptions = append(list.exceptions, exception{f, list, order, rentpaid.Step{Ref: e.Ref, Clock: e.Clock}})
 		}
 	}
-	return beforeUndoing(all)
+	return joinPartial(beforeUndoing(all))
 }
 
 // account is what one booking owes for one month, from the trust's money or the guest's.

@@ -44,7 +44,7 @@ func (b *Books) List(day marketplace.Date) List {
 		}
 		same = record.Replaces == nil && old.Through == record.Through && old.Org == record.Org && !old.withdrawn()
 		record.AsBooked = appendNew(record.AsBooked, old.AsBooked...)
-		if record.Replaces = append(record.Replaces, old.ref); old.counts {
+		if record.Replaces = append(append(record.Replaces, old.ref), old.joined...); old.counts {
 			l.Rows = append(l.Rows, old.Rows...)
 		}
 		if old.counts && !old.withdrawn() {

@@ -71,6 +71,24 @@ func beforeUndoing(lists []*exported) (kept []*exported) {
 	return kept
 }
 
+// joinPartial adds up the hosts whom colleagues marked as paid outside Settle, each unaware of the other.
+func joinPartial(lists []*exported) []*exported {
+	return slices.DeleteFunc(slices.Clone(lists), func(rival *exported) bool {
+		i := slices.IndexFunc(lists, func(l *exported) bool { return l.counts && l.Month == rival.Month && l.Org == rival.Org })
+		if rival.counts || !rival.isPartial() || !rival.paid || i < 0 || !lists[i].outside || !lists[i].paid {
+			return false
+		}
+		listed := lists[i].Rows
+		lists[i].joined = append(lists[i].joined, rival.ref)
+		for _, r := range rival.Rows {
+			if !slices.ContainsFunc(listed, func(own marketplace.RentRow) bool { return own.Booking == r.Booking }) {
+				lists[i].Rows = append(slices.Clip(lists[i].Rows), r)
+			}
+		}
+		return true
+	})
+}
+
 // list returns the rows of a month that have been paid.
 func (c paidOutside) list(month marketplace.Date) List {
 	list := c.books.List(month)

@@ -42,3 +42,9 @@ func TestAStayThatIsEnteredAfterItsMonthWasPaidOutsideCanBeMarkedToo(t *testing.
 	x.lead.Do(x.month(january).HostPaidOutside(x.payee("Vic")))
 	expect.Equal(t, x.month(january).Progress().State, rentpaid.Paid)
 }
+
+func TestHostsWhoWereMarkedOnDifferentComputersAreAllPaid(t *testing.T) {
+	x := newTrust(t).owingForJanuary().after(onTwoComputers(steps{paySamOutside}, steps{payUmaOutside}))
+	expect.Equal(t, x.month(january).Balances().Total(), rentpaid.Sums{Owed: 300_00, Paid: 300_00})
+	expect.Len(t, x.books().Changes(), 0)
+}

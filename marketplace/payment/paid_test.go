@@ -85,6 +85,7 @@ func TestWhatIsLeftToPayAHost(t *testing.T) {
 		"the second was a mistake":       {steps{paySamOutside, payUmaOutside, undo}, rentpaid.NotSent, pounds{paid: 100}, 200},
 		"and Uma's rent is exported":     {steps{paySamOutside, payUmaOutside, undo, export}, sent, pounds{paid: 100}, 200},
 		"both were mistakes":             {steps{paySamOutside, payUmaOutside, undo, undo}, rentpaid.NotSent, pounds{toPay: 100}, 200},
+		"colleagues marked one each":     {steps{onTwoComputers(steps{paySamOutside}, steps{payUmaOutside}), export}, paid, pounds{paid: 100}, 0},
 		"paid before the others":         {steps{export, settleSam}, sent, pounds{paid: 100}, 200},
 		"left out":                       {steps{export, payAllButSam}, sent, pounds{toPay: 100, missed: 100}, 0},
 		"left out, then paid":            {steps{export, payAllButSam, settleSam}, paid, pounds{paid: 100}, 0},

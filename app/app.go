@@ -334,7 +334,7 @@ func (a *App) enter(start opened) {
 	}
 	a.shellWork, a.appearance.settings = a.work.Child(), start.settings
 	a.shell = ui.New(ui.Options{
-		Window: a.window, Store: a.store, Finder: a.store, Work: a.shellWork, Me: start.me, Reference: start.reference, Now: a.now, Makers: a.screens(), Settings: start.settings,
+		Window: a.window, Store: a.store, Work: a.shellWork, Me: start.me, Reference: start.reference, Now: a.now, Makers: a.screens(), Settings: start.settings,
 		Dress: a.chooseAppearance, Invitation: func(path string) error { return invitation(path, start.me.System) },
 		LeaveDemo: leaveDemo, Counted: a.counted, ConcernsWaiting: concernsWaiting(a.store, a.now), CallAboutDates: bookcall.Dates(a.store),
 	}, route)

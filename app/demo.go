@@ -19,13 +19,6 @@ import (
 // demoFolder is the demo's folder inside the data folder, which stays free for a real system.
 const demoFolder = "demo"
 
-var _ firstrun.DemoRoles = (*firstRun)(nil)
-
-// Demo opens the demo as its coordinator.
-func (f *firstRun) Demo(ctx context.Context, progress func(done, total int)) error {
-	return f.DemoAs(ctx, marketplace.RoleCoordinator, progress)
-}
-
 // DemoAs switches to a role's folder in the demo, and builds the demo the first time.
 func (f *firstRun) DemoAs(ctx context.Context, role marketplace.Roles, progress func(done, total int)) error {
 	if err := f.release(); err != nil {

@@ -22,12 +22,7 @@ type firstRun struct {
 	kept    string                  // the damaged file that joining replaced
 }
 
-var (
-	_ firstrun.Backend   = (*firstRun)(nil)
-	_ firstrun.Rejoiner  = (*firstRun)(nil)
-	_ firstrun.Adviser   = (*firstRun)(nil)
-	_ firstrun.Restarter = (*firstRun)(nil)
-)
+var _ firstrun.Backend = (*firstRun)(nil)
 
 // Found founds a system in the folder.
 func (f *firstRun) Found(ctx context.Context, given firstrun.Founding) error {

@@ -12,8 +12,6 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-var _ folderform.Source = data{}
-
 // SharedFolder implements folderform.Source.
 func (d data) SharedFolder(ctx context.Context) (_ folderform.State, failed error) {
 	read := func(key string) string {

@@ -20,10 +20,7 @@ import (
 // machine is the backend of the settings page.
 type machine struct{ a *App }
 
-var (
-	_ settings.Machine = machine{}
-	_ settings.Desktop = machine{}
-)
+var _ settings.Machine = machine{}
 
 // WriteLog writes the log, which the demo shares with the data folder.
 func (m machine) WriteLog(w io.Writer) error {

@@ -15,7 +15,6 @@ import (
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/safety"
-	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/written"
 	"settle.example/settle/sync/identity"
 )
@@ -26,19 +25,14 @@ const FileName = "invitations.csv"
 // Days is how long the invitations can be used.
 const Days = 14
 
-// Store is what inviting needs. If it is an [accesslog.Recorder] too, the file is recorded in the access log.
+// Store is what inviting needs.
 type Store interface {
+	accesslog.Recorder
+	safety.Source
 	Members(ctx context.Context) ([]marketplace.MemberRow, error)
 	Invitations(ctx context.Context) ([]marketplace.InvitationRow, error)
-	Invite(ctx context.Context, c marketplace.InvitePerson, addresses ...identity.Address) (identity.Invitation, error)
-}
-
-// batchStore is a Store that can invite many people in one transaction.
-type batchStore interface {
 	InviteMany(ctx context.Context, people []marketplace.InvitePerson, addresses []identity.Address, save func([]identity.Invitation) error) error
 }
-
-var _ batchStore = (*sqlite.Store)(nil)
 
 // batchSize is how many people are invited in one transaction, between reports of progress.
 const batchSize = 100
@@ -71,20 +65,14 @@ func (j Job) Run(ctx context.Context, store Store) (n int, err error) {
 			_ = os.Remove(j.Path) // err already says what went wrong
 		}
 	}()
-	if log, ok := store.(accesslog.Recorder); ok {
-		if err := accesslog.Of(accesslog.Invitations, len(people)).Record(ctx, log); err != nil {
-			return 0, err
-		}
+	if err := accesslog.Of(accesslog.Invitations, len(people)).Record(ctx, store); err != nil {
+		return 0, err
 	}
 	if err := writeRow(file, true, "name", "email", "code"); err != nil {
 		return 0, writeError(j.Path, err)
 	}
-	invite, size := j.inviteOne, 1
-	if _, ok := store.(batchStore); ok {
-		invite, size = j.inviteBatch, batchSize
-	}
-	for some := range slices.Chunk(people, size) {
-		if err := invite(ctx, store, file, some); err != nil {
+	for some := range slices.Chunk(people, batchSize) {
+		if err := j.inviteBatch(ctx, store, file, some); err != nil {
 			return n, err
 		}
 		if n += len(some); j.Progress != nil {
@@ -92,14 +80,6 @@ func (j Job) Run(ctx context.Context, store Store) (n int, err error) {
 		}
 	}
 	return n, nil
-}
-
-func (j Job) inviteOne(ctx context.Context, store Store, file *os.File, people []marketplace.KnownMember) error {
-	invitation, err := store.Invite(ctx, marketplace.InvitePerson{Person: people[0].ID, Until: j.Until}, j.Addresses...)
-	if err != nil {
-		return err
-	}
-	return j.writeCodes(file, people, []identity.Invitation{invitation})
 }
 
 // inviteBatch saves the codes before the invitations, and takes them out of the file again if those are not saved.
@@ -112,7 +92,7 @@ func (j Job) inviteBatch(ctx context.Context, store Store, file *os.File, people
 	if err != nil {
 		return writeError(j.Path, err)
 	}
-	err = store.(batchStore).InviteMany(ctx, commands, j.Addresses, func(all []identity.Invitation) error {
+	err = store.InviteMany(ctx, commands, j.Addresses, func(all []identity.Invitation) error {
 		return j.writeCodes(file, people, all)
 	})
 	if err != nil {
@@ -166,13 +146,7 @@ func uninvited(ctx context.Context, store Store, people []marketplace.KnownMembe
 
 // withoutStopped leaves out anyone whose invitation would be refused, so that the others still get theirs.
 func withoutStopped(ctx context.Context, store Store, people []marketplace.KnownMember) ([]marketplace.KnownMember, error) {
-	viewer, ok := store.(interface {
-		WithView(ctx context.Context, read func(marketplace.View) error) error
-	})
-	if !ok {
-		return people, nil
-	}
-	err := viewer.WithView(ctx, func(v marketplace.View) error {
+	err := store.WithView(ctx, func(v marketplace.View) error {
 		people = slices.DeleteFunc(people, func(p marketplace.KnownMember) bool {
 			return marketplace.CodeOf(safety.Guards{}.MayInvite(v, p.Person)) == marketplace.Refused
 		})

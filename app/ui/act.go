@@ -34,17 +34,16 @@ func (s *Shell) Try(c marketplace.Command, toast string, done func(marketplace.R
 func (s *Shell) tryWithCautions(c marketplace.Command, toast string, done func(marketplace.Receipt), failed func(error)) {
 	plain := caution.Plain(c)
 	run := func() { s.try(plain, toast, done, failed) }
-	source, ok := s.o.Store.(caution.Source)
-	if ok && withChoices(plain, nil) != nil {
+	if withChoices(plain, nil) != nil {
 		merge := func(chosen marketplace.Command) { s.try(chosen, toast, done, failed) }
-		run = func() { merging{s, source, plain, merge, failed}.compare(nil, nil) }
+		run = func() { merging{s, s.o.Store, plain, merge, failed}.compare(nil, nil) }
 	}
-	if !ok || !caution.Covers(c) {
+	if !caution.Covers(c) {
 		s.askFirst(plain, nil, run, failed)
 		return
 	}
 	s.o.Work.Start(func(ctx context.Context) {
-		unread := caution.Load(ctx, source, c).Warnings().WithNames()
+		unread := caution.Load(ctx, s.o.Store, c).Warnings().WithNames()
 		s.o.Work.Deliver(func() { s.askFirst(plain, unread, run, failed) })
 	})
 }

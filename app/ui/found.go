@@ -19,13 +19,6 @@ import (
 	"settle.example/settle/marketplace/written"
 )
 
-// Finder searches people and rooms for the palette.
-type Finder interface {
-	Arrivals(ctx context.Context, f marketplace.ArrivalFilter) ([]marketplace.ArrivalRow, error)
-	Rooms(ctx context.Context, f marketplace.RoomFilter) ([]marketplace.RoomRow, error)
-	Members(ctx context.Context) ([]marketplace.MemberRow, error)
-}
-
 // The palette's maximum results for each kind, and its minimum query length.
 const (
 	maxResults     = 8
@@ -40,7 +33,7 @@ type searchResult struct {
 }
 
 // findAll returns the matching arrivals, members and rooms whose pages the user may open.
-func findAll(ctx context.Context, in Finder, text string, roles marketplace.Roles) ([]searchResult, error) {
+func findAll(ctx context.Context, in Store, text string, roles marketplace.Roles) ([]searchResult, error) {
 	if len([]rune(strings.TrimSpace(text))) < minQueryLength {
 		return nil, nil
 	}
@@ -72,12 +65,11 @@ func findAll(ctx context.Context, in Finder, text string, roles marketplace.Role
 		}
 		all = append(all, searchResult{title, "Room", look.IconRooms, ToID(PageRoom, r.Room)})
 	}
-	source, ok := in.(safety.Source)
-	if !ok || err != nil {
+	if err != nil {
 		return all, err
 	}
-	colleagues, colleaguesErr := safety.Read(ctx, source, findColleagues, text)
-	notes, err := safety.Read(ctx, source, findNotes, text)
+	colleagues, colleaguesErr := safety.Read(ctx, in, findColleagues, text)
+	notes, err := safety.Read(ctx, in, findNotes, text)
 	return slices.Concat(all, colleagues, notes), cmp.Or(colleaguesErr, err)
 }
 
@@ -93,12 +85,10 @@ func findColleagues(v marketplace.View, text string) (found []searchResult, err 
 	return found[:min(len(found), maxResults)], err
 }
 
-func findMembers(ctx context.Context, in Finder, text string, roles marketplace.Roles) (found []searchResult, err error) {
-	var reached map[marketplace.ID]bool
-	if source, ok := in.(lookup.Source); ok {
-		if reached, err = lookup.Members(ctx, source, text); err != nil {
-			return nil, err
-		}
+func findMembers(ctx context.Context, in Store, text string, roles marketplace.Roles) (found []searchResult, err error) {
+	reached, err := lookup.Members(ctx, in, text)
+	if err != nil {
+		return nil, err
 	}
 	members, err := in.Members(ctx)
 	for _, m := range members {
@@ -114,30 +104,23 @@ func findMembers(ctx context.Context, in Finder, text string, roles marketplace.
 	return found, err
 }
 
-// GuestFinder is a Finder that also searches a host's guests and the people whom a volunteer helps.
-type GuestFinder interface {
-	Bookings(ctx context.Context, f marketplace.BookingFilter) ([]marketplace.BookingRow, error)
-	Pairings(ctx context.Context, f marketplace.PairingFilter) ([]marketplace.PairingRow, error)
-}
-
 // findOwn returns the matching rooms, bookings and matches of a host or volunteer. The store gives them only their own.
-func findOwn(ctx context.Context, in Finder, text string) (all []searchResult, err error) {
+func findOwn(ctx context.Context, in Store, text string) (all []searchResult, err error) {
 	rooms, err := in.Rooms(ctx, marketplace.RoomFilter{Mine: true, Text: text, Limit: maxResults})
 	for _, r := range rooms {
 		all = append(all, searchResult{r.Title, "Your room", look.IconRooms, ToID(PageMyRooms, r.Room)})
 	}
-	guests, ok := in.(GuestFinder)
-	if !ok || err != nil {
+	if err != nil {
 		return all, err
 	}
-	bookings, err := guests.Bookings(ctx, marketplace.BookingFilter{Text: text, Limit: maxResults})
+	bookings, err := in.Bookings(ctx, marketplace.BookingFilter{Text: text, Limit: maxResults})
 	if err != nil {
 		return nil, err
 	}
 	for _, b := range bookings {
 		all = append(all, searchResult{b.Guest, "Booking from " + stayed.Dates(b).From.Long(), look.IconBookings, ToID(PageBooking, b.Booking)})
 	}
-	pairings, err := guests.Pairings(ctx, marketplace.PairingFilter{Open: true})
+	pairings, err := in.Pairings(ctx, marketplace.PairingFilter{Open: true})
 	for _, p := range pairings {
 		if written.Holds(written.Fold(p.Guest), text) || lookup.Parse(text).Matches(p.Phone, p.Email) {
 			all = append(all, searchResult{p.Guest, p.Kind.Label(), look.IconWelcome, ToID(PageWelcome, p.Pairing)})
@@ -148,12 +131,12 @@ func findOwn(ctx context.Context, in Finder, text string) (all []searchResult, e
 
 // find searches in the background and adds the results to the palette.
 func (s *Shell) find(text string) {
-	if s.o.Finder == nil || s.o.Me.Removed {
+	if s.o.Me.Removed {
 		s.over.palette.SetFound(nil)
 		return
 	}
 	palette, roles := s.over.palette, s.o.Me.Roles
-	Load(s.o.Work, &s.searchLoad, func(ctx context.Context) ([]searchResult, error) { return findAll(ctx, s.o.Finder, text, roles) }, func(all []searchResult, err error) {
+	Load(s.o.Work, &s.searchLoad, func(ctx context.Context) ([]searchResult, error) { return findAll(ctx, s.o.Store, text, roles) }, func(all []searchResult, err error) {
 		if err != nil || palette != s.over.palette {
 			palette.SetFound(nil)
 			return // pages and actions are still offered

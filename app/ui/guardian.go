@@ -1,17 +1,14 @@
 package ui
 
 import (
-	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 )
 
-// reloadGuardians reads the guardians for the help of every page, if the store knows them.
+// reloadGuardians reads the guardians for the help of every page.
 func (s *Shell) reloadGuardians() {
-	if source, ok := s.o.Store.(optional.Guardians); ok {
-		// After an error, the help only points to the page.
-		Load(s.o.Work, &s.guardianLoad, source.Guardians, func(all []marketplace.Guardian, _ error) { s.guardians = all })
-	}
+	// After an error, the help only points to the page.
+	Load(s.o.Work, &s.guardianLoad, s.o.Store.Guardians, func(all []marketplace.Guardian, _ error) { s.guardians = all })
 }
 
 func (s *Shell) speakUpHelp() xwidget.HelpSection {

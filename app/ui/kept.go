@@ -7,7 +7,6 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/internal/fault"
-	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 )
@@ -169,11 +168,7 @@ func (s *Shell) followErasures(c marketplace.Change) {
 	if slices.Contains(c.Kinds, marketplace.AggregateErasure) {
 		s.kept.lists = nil
 	}
-	source, ok := s.o.Store.(optional.PeopleErased)
-	if !ok {
-		return
-	}
-	Load(s.o.Work, &s.kept.erasedLoad, source.PeopleErased, func(erased int, err error) {
+	Load(s.o.Work, &s.kept.erasedLoad, s.o.Store.PeopleErased, func(erased int, err error) {
 		if err != nil {
 			return // the page reports a store that cannot be read
 		}

@@ -25,13 +25,12 @@ type pendingAct struct {
 // withQuestions reads which stays a command would change although nobody has recorded whether they began.
 func (s *Shell) withQuestions(c marketplace.Command, next func([]movedin.Question)) {
 	plain := caution.Plain(c)
-	source, ok := s.o.Store.(movedin.Source)
-	if !ok || !movedin.Covers(plain) {
+	if !movedin.Covers(plain) {
 		next(nil)
 		return
 	}
 	s.o.Work.Start(func(ctx context.Context) {
-		questions, err := movedin.Questions(ctx, source, plain)
+		questions, err := movedin.Questions(ctx, s.o.Store, plain)
 		LogFailure(plain, err) // the command goes ahead, and a task asks instead
 		s.o.Work.Deliver(func() { next(questions) })
 	})

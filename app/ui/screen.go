@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/accesslog"
 )
 
 // Screen is one page for one route. The shell makes it when the person goes there and drops it when they leave,
@@ -47,7 +48,7 @@ type Paster interface{ Pasted(text string) }
 // Maker makes a page's Screen for a route. It must do nothing else, because Search makes screens only to read their help.
 type Maker func(Desk, Route) Screen
 
-// Desk is what a screen may ask of the shell. All methods are for the UI goroutine.
+// Desk is what a screen may ask of the shell. Its methods are for the UI goroutine, unless they say otherwise.
 type Desk interface {
 	// Go shows another route; Back the one before.
 	Go(Route)
@@ -62,6 +63,8 @@ type Desk interface {
 	Reference() *assets.Reference
 	Window() fyne.Window
 	Work() *Work
+	// OffersHelp reports whether the user has offered help.
+	OffersHelp() bool
 	// Sharing is the latest sync status.
 	Sharing() Sharing
 
@@ -86,6 +89,8 @@ type Desk interface {
 	// Open shows a file dialog to read one; Save to write one, with a suggested name.
 	Open(title string, extensions []string, chosen func(path string))
 	Save(title, name string, chosen func(path string))
+	// RecordExport adds to the access log that personal details are being saved. It is for background work.
+	RecordExport(ctx context.Context, x accesslog.Export) error
 	// DataFolder is where the store is kept.
 	DataFolder() string
 	// Setting and SetSetting keep a preference of this machine.

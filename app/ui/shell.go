@@ -11,10 +11,10 @@ import (
 	"fyne.io/fyne/v2/container"
 
 	"settle.example/settle/app/internal/fault"
-	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/today"
 	"settle.example/settle/marketplace/visibility"
@@ -22,13 +22,23 @@ import (
 
 // Store is what the shell itself needs of the marketplace and of this machine's preferences.
 type Store interface {
+	caution.Source
+	marketplace.ReferenceSource
 	Do(ctx context.Context, c marketplace.Command) (marketplace.Receipt, error)
 	Subscribe(f func(marketplace.Change)) (cancel func())
 	Me(ctx context.Context) (marketplace.Me, error)
-	Today(ctx context.Context) (marketplace.Today, error)
 	Setting(ctx context.Context, key string) (string, error)
 	SetSetting(ctx context.Context, key, value string) error
 	Dir() string
+	Agenda(ctx context.Context, q today.Query) (today.Agenda, error)
+	Arrivals(ctx context.Context, f marketplace.ArrivalFilter) ([]marketplace.ArrivalRow, error)
+	Bookings(ctx context.Context, f marketplace.BookingFilter) ([]marketplace.BookingRow, error)
+	Members(ctx context.Context) ([]marketplace.MemberRow, error)
+	Offers(ctx context.Context, f marketplace.OfferFilter) ([]marketplace.OfferRow, error)
+	Pairings(ctx context.Context, f marketplace.PairingFilter) ([]marketplace.PairingRow, error)
+	Rooms(ctx context.Context, f marketplace.RoomFilter) ([]marketplace.RoomRow, error)
+	Guardians(ctx context.Context) ([]marketplace.Guardian, error)
+	PeopleErased(ctx context.Context) (int, error)
 }
 
 // Options are what the composition root gives the shell.
@@ -38,7 +48,6 @@ type Options struct {
 	Work      *Work
 	Me        marketplace.Me
 	Reference *assets.Reference
-	Finder    Finder // of people and rooms, for the palette; nil finds none
 	Now       func() time.Time
 	Makers    map[Page]Maker
 	Settings  map[string]string  // preferences as they were when the window opened
@@ -197,19 +206,13 @@ func (s *Shell) reloadPage(c marketplace.Change) {
 	}
 }
 
-// OfferSource is a Store that lists offers of help.
-type OfferSource interface {
-	Offers(ctx context.Context, f marketplace.OfferFilter) ([]marketplace.OfferRow, error)
-}
-
 // reloadOffers shows My volunteering once the user has offered help.
 func (s *Shell) reloadOffers() {
-	source, ok := s.o.Store.(OfferSource)
 	own := marketplace.OfferFilter{Volunteer: s.o.Me.Person, Limit: 1}
-	if !ok || s.offersHelp || own.Volunteer.IsZero() {
+	if s.offersHelp || own.Volunteer.IsZero() {
 		return
 	}
-	Load(s.o.Work, &s.offersLoad, func(ctx context.Context) ([]marketplace.OfferRow, error) { return source.Offers(ctx, own) },
+	Load(s.o.Work, &s.offersLoad, func(ctx context.Context) ([]marketplace.OfferRow, error) { return s.o.Store.Offers(ctx, own) },
 		func(offers []marketplace.OfferRow, _ error) { // the page reports a store that cannot be read
 			s.offersHelp = len(offers) > 0
 			s.nav.allow(s.o.Me, s.offersHelp)
@@ -221,11 +224,7 @@ func (s *Shell) OffersHelp() bool { return s.offersHelp }
 
 // reloadReference picks up employers, workplaces and rental areas that a coordinator has changed.
 func (s *Shell) reloadReference() {
-	source, ok := s.o.Store.(marketplace.ReferenceSource)
-	if !ok {
-		return
-	}
-	Load(s.o.Work, &s.placesLoad, source.Reference, func(ref *assets.Reference, err error) {
+	Load(s.o.Work, &s.placesLoad, s.o.Store.Reference, func(ref *assets.Reference, err error) {
 		if err != nil || ref == s.o.Reference {
 			return // the page reports a store that cannot be read
 		}
@@ -291,14 +290,10 @@ func (s *Shell) count() {
 	})
 }
 
-// countTasks avoids wording the tasks, if the store can.
+// countTasks avoids wording the tasks.
 func (s *Shell) countTasks(ctx context.Context) (pressing, all int, _ error) {
-	if store, ok := s.o.Store.(optional.Agenda); ok {
-		agenda, err := store.Agenda(ctx, today.Query{Urgent: true})
-		return agenda.TotalTasks + agenda.ToAnswer, agenda.Separate, err
-	}
-	tasks, err := s.o.Store.Today(ctx)
-	return tasks.TotalTasks, tasks.TotalTasks, err
+	agenda, err := s.o.Store.Agenda(ctx, today.Query{Urgent: true})
+	return agenda.TotalTasks + agenda.ToAnswer, agenda.Separate, err
 }
 
 // Me returns the person at this device.

@@ -4,10 +4,11 @@ package bookcall
 
 import (
 	"context"
-	"errors"
 	"slices"
 
 	"settle.example/settle/app/internal/deskwork"
+	"settle.example/settle/app/internal/drafts"
+	"settle.example/settle/app/internal/pickupform"
 	"settle.example/settle/app/internal/warnings"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
@@ -19,23 +20,18 @@ import (
 	"settle.example/settle/marketplace/notice"
 )
 
-// Data is the least that [Open] reads.
+// Data is what the dialogs read.
 type Data interface {
-	RoomDetail(ctx context.Context, id marketplace.ID) (marketplace.RoomDetail, error)
+	drafts.Source
+	phonecall.Source
+	pickupform.Data
 	Arrivals(ctx context.Context, f marketplace.ArrivalFilter) ([]marketplace.ArrivalRow, error)
-	ArrivalDetail(ctx context.Context, id marketplace.ID) (marketplace.ArrivalDetail, error)
 }
 
-// Open shows the dialog that suits a room. It asks for the guest and dates if the stay lacks them. data is the screen's
-// own, and must be a [Data]. saved, if not nil, is called once there is a booking, and the dialog may then still be open.
-// A screen can call reload to keep the open dialog up to date.
-func Open(desk ui.Desk, data any, room marketplace.ID, stay listing.Stay, saved func(booking marketplace.ID)) (reload func()) {
-	source, ok := data.(Data)
-	if !ok {
-		desk.Fail(errors.ErrUnsupported)
-		return func() {}
-	}
-	s := &booking{desk: desk, data: source, room: room, stay: stay, saved: saved}
+// Open shows the dialog that suits a room. It asks for the guest and dates if the stay lacks them. saved, if not nil, is
+// called once there is a booking, and the dialog may then still be open. A screen can call reload to keep it up to date.
+func Open(desk ui.Desk, data Data, room marketplace.ID, stay listing.Stay, saved func(booking marketplace.ID)) (reload func()) {
+	s := &booking{desk: desk, data: data, room: room, stay: stay, saved: saved}
 	s.load(s.open)
 	return s.reload
 }
@@ -85,16 +81,16 @@ func (s *booking) open() {
 		}, func() { s.desk.Go(ui.To(ui.PageArrivals)) })
 		return
 	}
-	if source, ok := s.data.(phonecall.Source); ok && s.arrival != nil && s.arrival.Traceable {
-		s.openPrivateCall(source)
+	if s.arrival != nil && s.arrival.Traceable {
+		s.openPrivateCall()
 		return
 	}
 	s.openBooking()
 }
 
 func (s *booking) openBooking() {
-	if source, ok := s.data.(phonecall.Source); ok && s.isByPhone() {
-		s.openCall(source)
+	if s.isByPhone() {
+		s.openCall()
 		return
 	}
 	s.openRequest()
@@ -110,7 +106,7 @@ func (s *booking) isByPhone() bool {
 }
 
 // PhonesHost reports whether a room is usually booked in a call. It must not be called on the UI goroutine.
-func PhonesHost(ctx context.Context, data any, room *marketplace.Room, user marketplace.ID) (bool, error) {
+func PhonesHost(ctx context.Context, data caution.Source, room *marketplace.Room, user marketplace.ID) (bool, error) {
 	host, err := readHost(ctx, data, room)
 	if err != nil || host == nil {
 		return false, err
@@ -118,12 +114,8 @@ func PhonesHost(ctx context.Context, data any, room *marketplace.Room, user mark
 	return phonecall.IsUsual(host, user), nil
 }
 
-func readHost(ctx context.Context, data any, room *marketplace.Room) (host *notice.Agreement, err error) {
-	source, ok := data.(phonecall.Source)
-	if !ok {
-		return nil, nil
-	}
-	err = source.WithView(ctx, func(v marketplace.View) (err error) {
+func readHost(ctx context.Context, data caution.Source, room *marketplace.Room) (host *notice.Agreement, err error) {
+	err = data.WithView(ctx, func(v marketplace.View) (err error) {
 		host, err = phonecall.Host(v, room, marketplace.ID{})
 		return err
 	})

@@ -21,7 +21,7 @@ import (
 // call is the dialog of one phone call to a host or volunteer. It has the question, and then what to tell them.
 type call struct {
 	desk   ui.Desk
-	source phonecall.Source
+	source Data
 	latest ui.Latest
 
 	who, about string                  // the host or volunteer; the room or help and its guest
@@ -36,7 +36,7 @@ type call struct {
 	busy            bool // so that a second press saves nothing
 }
 
-func newCall(desk ui.Desk, source phonecall.Source, who string) *call {
+func newCall(desk ui.Desk, source Data, who string) *call {
 	c := &call{desk: desk, source: source, who: who, close: func() {}}
 	c.content, c.script = xwidget.VBox(0), xwidget.VBox(look.Space8)
 	c.problem = xwidget.NewBanner(xwidget.BannerError, "", "")

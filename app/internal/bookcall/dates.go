@@ -20,13 +20,12 @@ import (
 type datesCall struct {
 	*call
 	*phonecall.Dates
-	bookings phonecall.BookingSource
-	chosen   phonecall.Choice
-	refused  bool
+	chosen  phonecall.Choice
+	refused bool
 }
 
 // Dates returns [ui.Options.CallAboutDates].
-func Dates(source phonecall.BookingSource) func(ui.Desk, marketplace.ID, func()) {
+func Dates(source Data) func(ui.Desk, marketplace.ID, func()) {
 	var latest ui.Latest // so that a second press opens no second call
 	return func(desk ui.Desk, booking marketplace.ID, otherwise func()) {
 		now := marketplace.InstantOf(desk.Now())
@@ -42,7 +41,7 @@ func Dates(source phonecall.BookingSource) func(ui.Desk, marketplace.ID, func())
 				askToWithdraw(desk, d.Outdated, func() { Dates(source)(desk, booking, otherwise) })
 				return
 			}
-			c := &datesCall{call: newCall(desk, source, d.Host.Who()), Dates: d, bookings: source}
+			c := &datesCall{call: newCall(desk, source, d.Host.Who()), Dates: d}
 			c.page = ui.ToID(ui.PageBooking, booking)
 			c.about = d.Host.Guest + ": now due on " + d.Host.Lands.Date().Long() + ", but booked from " + d.Host.Dates.From.Long() + "."
 			c.show()
@@ -135,7 +134,7 @@ func (c *datesCall) agree() {
 // sayOutcome reads the booking, because another computer may have to check the nights.
 func (c *datesCall) sayOutcome() {
 	read := func(ctx context.Context) (marketplace.BookingDetail, error) {
-		return c.bookings.BookingDetail(ctx, c.Host.ID)
+		return c.source.BookingDetail(ctx, c.Host.ID)
 	}
 	deskwork.Load(c.desk, &c.latest, read, func(b marketplace.BookingDetail) {
 		words := "The booking is from " + b.Dates.String() + ", and " + c.who + " has been told."

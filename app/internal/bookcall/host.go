@@ -29,8 +29,8 @@ type hostCall struct {
 	yes, askFirst, email *xwidget.Button
 }
 
-func (s *booking) openCall(source phonecall.Source) {
-	h := &hostCall{call: newCall(s.desk, source, s.host.Who()), s: s, subtitle: xwidget.NewText(xwidget.Muted, "")}
+func (s *booking) openCall() {
+	h := &hostCall{call: newCall(s.desk, s.data, s.host.Who()), s: s, subtitle: xwidget.NewText(xwidget.Muted, "")}
 	h.form = newStayForm(s)
 	h.details = xwidget.VBox(look.Space8, h.form.guestsAndDates, h.form.noted)
 	h.details.Hidden = true

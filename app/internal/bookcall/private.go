@@ -8,14 +8,13 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/caution"
-	"settle.example/settle/internal/feature/phonecall"
 	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace"
 )
 
 // openPrivateCall is for a guest who could be traced. It saves nothing about the room, not even a refusal or a missed call.
-func (s *booking) openPrivateCall(source phonecall.Source) {
-	c := newCall(s.desk, source, s.host.Who())
+func (s *booking) openPrivateCall() {
+	c := newCall(s.desk, s.data, s.host.Who())
 	nights := s.stay.Dates
 	if !nights.Valid() {
 		nights = listing.StillNeeded(*s.arrival, s.desk.Now()).Dates

@@ -243,12 +243,8 @@ func (f *request) refused(err error) {
 
 // sayIfBooked reads the booking of an own room, which may be waiting for another computer.
 func (s *booking) sayIfBooked(r marketplace.Receipt) {
-	source, ok := s.data.(phonecall.Source)
-	if !ok {
-		return
-	}
 	read := func(ctx context.Context) (phonecall.Result, error) {
-		return phonecall.AfterHost(ctx, source, r.Began[0], "")
+		return phonecall.AfterHost(ctx, s.data, r.Began[0], "")
 	}
 	deskwork.Load(s.desk, &s.latest, read, func(result phonecall.Result) {
 		words := "” is booked."

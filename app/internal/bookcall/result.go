@@ -98,15 +98,12 @@ func (c *call) emailDetails(n *notice.Notice) {
 }
 
 // SaveEmails writes the drafts for some calls, with any lodger agreements. It must not be called on the UI goroutine.
-func SaveEmails(ctx context.Context, desk ui.Desk, data any, folder string, calls []notice.Notice, now time.Time) (err error) {
-	all := notice.Drafts(calls, marketplace.InstantOf(now))
-	var agreements []drafts.Attachment
-	if source, ok := data.(drafts.Source); ok {
-		if all, agreements, err = drafts.WithAgreements(ctx, source, calls, now); err != nil {
-			return err
-		}
+func SaveEmails(ctx context.Context, desk ui.Desk, data drafts.Source, folder string, calls []notice.Notice, now time.Time) error {
+	all, agreements, err := drafts.WithAgreements(ctx, data, calls, now)
+	if err != nil {
+		return err
 	}
-	if err := ui.RecordExport(ctx, desk, accesslog.Of(accesslog.DraftEmails, len(all))); err != nil {
+	if err := desk.RecordExport(ctx, accesslog.Of(accesslog.DraftEmails, len(all))); err != nil {
 		return err
 	}
 	return drafts.Save(ctx, folder, all, agreements...)

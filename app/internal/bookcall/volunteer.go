@@ -15,21 +15,16 @@ import (
 
 // Volunteer opens the call about a request for help that has been saved. It calls otherwise instead if the volunteer
 // uses Settle, or the user cannot answer for them.
-func Volunteer(desk ui.Desk, data any, pairing marketplace.ID, otherwise func()) {
-	source, ok := data.(phonecall.Source)
-	if !ok {
-		otherwise()
-		return
-	}
+func Volunteer(desk ui.Desk, data Data, pairing marketplace.ID, otherwise func()) {
 	read := func(ctx context.Context) (*phonecall.Question, error) {
-		return phonecall.AskVolunteer(ctx, source, pairing)
+		return phonecall.AskVolunteer(ctx, data, pairing)
 	}
 	deskwork.Load(desk, new(ui.Latest), read, func(q *phonecall.Question) {
 		if q == nil || !phonecall.IsUsual(q.Notice.Agreement, desk.Me().Person) {
 			otherwise()
 			return
 		}
-		newCall(desk, source, q.Notice.Who()).askVolunteer(&q.Notice, q.Cautions)
+		newCall(desk, data, q.Notice.Who()).askVolunteer(&q.Notice, q.Cautions)
 	})
 }
 

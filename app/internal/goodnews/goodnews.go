@@ -29,21 +29,20 @@ type Email struct {
 }
 
 // Show drafts the only email, or saves several in a folder.
-func Show(desk ui.Desk, data any, all ...Email) {
-	src, ok := data.(thanks.Source)
-	if !ok || len(all) == 0 {
+func Show(desk ui.Desk, data thanks.Source, all ...Email) {
+	if len(all) == 0 {
 		desk.Toast("There is nobody to email.", nil)
 		return
 	}
 	if len(all) == 1 {
-		standing.Thank(desk, func(ctx context.Context) (thanks.Email, error) { return all[0].Draft(ctx, src, all[0].To) })()
+		standing.Thank(desk, func(ctx context.Context) (thanks.Email, error) { return all[0].Draft(ctx, data, all[0].To) })()
 		return
 	}
 	var notes []string
 	deskwork.Emails(desk, "thanks", func(ctx context.Context, folder string, _ func(int, int)) error {
 		var ready []notice.Draft
 		for _, e := range all {
-			email, err := e.Draft(ctx, src, e.To)
+			email, err := e.Draft(ctx, data, e.To)
 			if err != nil {
 				notes = append(notes, e.Name+" is left out. "+marketplace.Sentence(err))
 				continue
@@ -53,7 +52,7 @@ func Show(desk ui.Desk, data any, all ...Email) {
 				notes = append(notes, e.Name+": "+warning)
 			}
 		}
-		if err := ui.RecordExport(ctx, desk, accesslog.Of(accesslog.DraftEmails, len(ready))); err != nil {
+		if err := desk.RecordExport(ctx, accesslog.Of(accesslog.DraftEmails, len(ready))); err != nil {
 			return err
 		}
 		return drafts.Save(ctx, folder, ready)
@@ -68,7 +67,7 @@ func Show(desk ui.Desk, data any, all ...Email) {
 }
 
 // OfRent returns a button if any of a month's hosts have been paid.
-func OfRent(desk ui.Desk, data any, hosts rentpaid.Balances) []fyne.CanvasObject {
+func OfRent(desk ui.Desk, data thanks.Source, hosts rentpaid.Balances) []fyne.CanvasObject {
 	var all []Email
 	for _, host := range hosts {
 		for _, paid := range slices.Backward(host.Payments) {

@@ -25,14 +25,10 @@ type Notes struct {
 	reminders []diary.Note // about anyone; only read for diary.Nobody
 }
 
-// Read must not be called on the UI goroutine. It finds nothing if data is not a store.
-func Read(ctx context.Context, data any, person marketplace.ID) (Notes, error) {
+// Read must not be called on the UI goroutine.
+func Read(ctx context.Context, data caution.Source, person marketplace.ID) (Notes, error) {
 	n := Notes{person: person}
-	source, ok := data.(caution.Source)
-	if !ok {
-		return n, nil
-	}
-	err := source.WithView(ctx, func(v marketplace.View) (err error) {
+	err := data.WithView(ctx, func(v marketplace.View) (err error) {
 		if n.all, err = diary.About(v, person); err != nil {
 			return err
 		}

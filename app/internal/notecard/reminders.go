@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/marketplace"
 )
@@ -17,13 +18,15 @@ const remindersShown = 100
 
 type reminders struct {
 	desk       ui.Desk
-	data       any
+	data       caution.Source
 	latest     ui.Latest
 	body, page *fyne.Container
 }
 
 // NewReminders makes the page that lists open reminders, and adds a general one.
-func NewReminders(desk ui.Desk, data any) ui.Screen { return &reminders{desk: desk, data: data} }
+func NewReminders(desk ui.Desk, data caution.Source) ui.Screen {
+	return &reminders{desk: desk, data: data}
+}
 
 // Content builds the page and begins to load it.
 func (s *reminders) Content() fyne.CanvasObject {

@@ -16,12 +16,11 @@ import (
 // Label is the question, and the button that asks it.
 const Label = "Who will meet them?"
 
-// Data is what the dialog reads. If it is also a [ui.ContactSource], the user's own number is filled in.
+// Data is what the dialog reads.
 type Data interface {
+	ui.ContactSource
 	ArrivalDetail(ctx context.Context, id marketplace.ID) (marketplace.ArrivalDetail, error)
 }
-
-var _ Data = marketplace.Queries(nil)
 
 // Dialog records one person's pickup.
 type Dialog struct {
@@ -35,13 +34,8 @@ type recorded struct {
 	own   marketplace.ContactDetails
 }
 
-// Open reads what is recorded, and then asks. source is the screen's own data, and need not be a [Data].
-func (d Dialog) Open(desk ui.Desk, source any) {
-	data, ok := source.(Data)
-	if !ok {
-		d.present(desk, recorded{})
-		return
-	}
+// Open reads what is recorded, and then asks.
+func (d Dialog) Open(desk ui.Desk, data Data) {
 	me := desk.Me()
 	read := func(ctx context.Context) (r recorded, err error) {
 		if r.guest, err = data.ArrivalDetail(ctx, d.Arrival); err != nil {

@@ -27,8 +27,8 @@ func Label(kind asplanned.Kind) string {
 	return "They arrived"
 }
 
-// Open asks which of the events that are due happened. data is a page's data, and only is as in [asplanned.Due].
-func Open(desk ui.Desk, data any, kind asplanned.Kind, only ...marketplace.ID) {
+// Open asks which of the events that are due happened. only is as in [asplanned.Due].
+func Open(desk ui.Desk, data asplanned.Source, kind asplanned.Kind, only ...marketplace.ID) {
 	now := marketplace.InstantOf(desk.Now())
 	open(desk, data, kind, func(ctx context.Context, src asplanned.Source) ([]asplanned.Event, error) {
 		return asplanned.Due(ctx, src, kind, only, now)
@@ -36,20 +36,15 @@ func Open(desk ui.Desk, data any, kind asplanned.Kind, only ...marketplace.ID) {
 }
 
 // OpenUncounted asks about the arrivals that a report is missing.
-func OpenUncounted(desk ui.Desk, data any, f marketplace.NightsFilter) {
+func OpenUncounted(desk ui.Desk, data asplanned.Source, f marketplace.NightsFilter) {
 	now := marketplace.InstantOf(desk.Now())
 	open(desk, data, asplanned.Arrival, func(ctx context.Context, src asplanned.Source) ([]asplanned.Event, error) {
 		return asplanned.Uncounted(ctx, src, f, now)
 	})
 }
 
-func open(desk ui.Desk, data any, kind asplanned.Kind, due func(context.Context, asplanned.Source) ([]asplanned.Event, error)) {
-	src, ok := data.(asplanned.Source)
-	if !ok {
-		desk.Go(ui.To(ui.PageBookings))
-		return
-	}
-	read := func(ctx context.Context) ([]asplanned.Event, error) { return due(ctx, src) }
+func open(desk ui.Desk, data asplanned.Source, kind asplanned.Kind, due func(context.Context, asplanned.Source) ([]asplanned.Event, error)) {
+	read := func(ctx context.Context) ([]asplanned.Event, error) { return due(ctx, data) }
 	deskwork.Load(desk, new(ui.Latest), read, func(events []asplanned.Event) {
 		switch {
 		case len(events) == 0 && kind == asplanned.Check:

@@ -83,7 +83,7 @@ func (a Action) saveWardSheets(rows Reader) {
 			if err := drafts.NewFolder(folder); err != nil {
 				return err
 			}
-			if err := ui.RecordExport(ctx, a.Desk, accesslog.Of(accesslog.ArrivalList, len(list.Starters)-unmanaged)); err != nil {
+			if err := a.Desk.RecordExport(ctx, accesslog.Of(accesslog.ArrivalList, len(list.Starters)-unmanaged)); err != nil {
 				return err
 			}
 			for _, sheet := range sheets {
@@ -111,7 +111,7 @@ func (a Action) copy(rows Reader) {
 		if err != nil {
 			return err
 		}
-		return ui.RecordExport(ctx, a.Desk, list.Export())
+		return a.Desk.RecordExport(ctx, list.Export())
 	}, func() {
 		cliptable.Copy(tableOf(list), fyne.CurrentApp().Clipboard().SetContent)
 		a.Desk.Toast(plural.Of(len(list.Rows), "row")+" copied. Press Ctrl+V in Excel or an email.", nil)

@@ -12,26 +12,23 @@ import (
 	"settle.example/settle/marketplace/report"
 )
 
-// Payments is what a source must also be for the statement to have payers and payments. The store is one.
-type Payments interface {
+// Source is the store.
+type Source interface {
 	payment.HostSource
 	rentpaid.Source
+	report.TaxSource
 }
 
 // Read returns a host's statement. A zero host is the user.
-func Read(ctx context.Context, source report.TaxSource, host marketplace.ID, me marketplace.Me, now time.Time) (report.Report, error) {
-	payments, ok := source.(Payments)
-	if !ok {
-		return report.TaxStatement(ctx, source, host, report.SystemOf(me), now)
-	}
+func Read(ctx context.Context, source Source, host marketplace.ID, me marketplace.Me, now time.Time) (report.Report, error) {
 	r, err := report.TaxStatementWith(ctx, source, host, now, func(income marketplace.HostIncome) (string, error) {
-		stay, err := payments.WhoPays(ctx, income.Booking)
+		stay, err := source.WhoPays(ctx, income.Booking)
 		return payers(stay, income.Dates), err
 	})
 	if err != nil {
 		return r, err
 	}
-	amounts, err := payments.HostRent(ctx, cmp.Or(host, me.Person))
+	amounts, err := source.HostRent(ctx, cmp.Or(host, me.Person))
 	if len(amounts.ByMonth()) > 0 {
 		r.Sections = append(r.Sections, paymentSection(amounts))
 	}

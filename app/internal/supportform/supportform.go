@@ -16,16 +16,12 @@ import (
 
 const label = "Save support page"
 
-// Before puts the dialog's button before a page's other actions, if the page's data can make a support page.
-func Before(desk ui.Desk, data any, others ...fyne.CanvasObject) []fyne.CanvasObject {
-	source, ok := data.(pack.SupportSource)
-	if !ok {
-		return others
-	}
+// Before puts the dialog's button before a page's other actions.
+func Before(desk ui.Desk, data pack.SupportSource, others ...fyne.CanvasObject) []fyne.CanvasObject {
 	button := xwidget.NewButton(xwidget.Secondary, label, func() {
 		ref, now := desk.Reference(), desk.Now()
 		deskwork.Load(desk, new(ui.Latest), func(ctx context.Context) (*pack.SupportPage, error) {
-			return pack.ReadSupportPage(ctx, source, ref, now)
+			return pack.ReadSupportPage(ctx, data, ref, now)
 		}, func(page *pack.SupportPage) { show(desk, page) })
 	})
 	return append([]fyne.CanvasObject{button}, others...)

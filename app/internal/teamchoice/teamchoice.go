@@ -12,8 +12,9 @@ import (
 	"settle.example/settle/marketplace/safety"
 )
 
-// Data lists the members. Unless it is also a [safety.Source], only their roles narrow the choice.
+// Data is the store.
 type Data interface {
+	safety.Source
 	Members(ctx context.Context) ([]marketplace.MemberRow, error)
 }
 
@@ -23,11 +24,10 @@ func Read(
 	ctx context.Context, data Data, ref *assets.Reference, role marketplace.TeamRole, org string, arrivals ...marketplace.ID,
 ) ([]xwidget.Option, error) {
 	members, err := data.Members(ctx)
-	source, hasView := data.(safety.Source)
-	if err != nil || !hasView {
-		return standing.Candidates(ref, members, role, org), err
+	if err != nil {
+		return nil, err
 	}
-	return safety.ReadAll(ctx, source, func(v marketplace.View) ([]xwidget.Option, error) {
+	return safety.ReadAll(ctx, data, func(v marketplace.View) ([]xwidget.Option, error) {
 		able, err := ableFor(v, members, role, arrivals)
 		return standing.Candidates(ref, able, role, org), err
 	})

@@ -18,13 +18,9 @@ import (
 // Tag marks a room or volunteer in a list.
 const Tag = "Has a warning"
 
-// Read must not be called on the UI goroutine. It finds nothing if data is not a store.
-func Read(ctx context.Context, data any, about caution.Subject) (caution.Warnings, error) {
-	source, ok := data.(caution.Source)
-	if !ok {
-		return caution.Warnings{}, nil
-	}
-	return safety.Read(ctx, source, caution.About, about)
+// Read must not be called on the UI goroutine.
+func Read(ctx context.Context, data caution.Source, about caution.Subject) (caution.Warnings, error) {
+	return safety.Read(ctx, data, caution.About, about)
 }
 
 // Banners returns the warnings for the page of a record.
@@ -46,12 +42,9 @@ func Notes(notes []string) fyne.CanvasObject {
 }
 
 // NotesBefore reads the notes about the people in a command, as paragraphs to add to the question that leads to it.
-func NotesBefore(desk ui.Desk, data any, latest *ui.Latest, command marketplace.Command, ask func(paragraphs string)) {
+func NotesBefore(desk ui.Desk, data caution.Source, latest *ui.Latest, command marketplace.Command, ask func(paragraphs string)) {
 	deskwork.Load(desk, latest, func(ctx context.Context) (string, error) {
-		paragraphs := []string{""}
-		if source, ok := data.(caution.Source); ok {
-			paragraphs = append(paragraphs, caution.Load(ctx, source, command).Notes()...)
-		}
+		paragraphs := append([]string{""}, caution.Load(ctx, data, command).Notes()...)
 		return strings.Join(paragraphs, "\n\n"), nil
 	}, ask)
 }

@@ -14,8 +14,7 @@ import (
 // readCalls returns the calls that the user can make to the guest's hosts and volunteers. It leaves out those that must
 // wait until it is safe, or go through a coordinator.
 func readCalls(ctx context.Context, data Data, d *marketplace.ArrivalDetail) (calls []notice.Notice, _ error) {
-	source, ok := data.(notice.Source)
-	if !ok || !d.Mine {
+	if !d.Mine {
 		return nil, nil
 	}
 	var agreements []marketplace.ID
@@ -30,7 +29,7 @@ func readCalls(ctx context.Context, data Data, d *marketplace.ArrivalDetail) (ca
 		}
 	}
 	for _, id := range agreements {
-		all, err := source.Notices(ctx, id)
+		all, err := data.Notices(ctx, id)
 		if err != nil && !isHidden(err) {
 			return nil, err
 		}

@@ -145,11 +145,7 @@ func (s *screen) history() fyne.CanvasObject {
 	}
 	id, ref := s.detail.Arrival, s.desk.Reference()
 	read := func(ctx context.Context) ([]history.Line, error) {
-		source, ok := s.data.(history.Source)
-		if !ok {
-			return nil, nil
-		}
-		return history.OfGuest(ctx, source, ref, id)
+		return history.OfGuest(ctx, s.data, ref, id)
 	}
 	ui.Load(s.desk.Work(), &s.readingHistory, read, func(lines []history.Line, err error) {
 		if err != nil {

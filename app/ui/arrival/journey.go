@@ -171,11 +171,10 @@ func (s *screen) unansweredCalls() fyne.CanvasObject {
 
 // act returns the button that gets a step done.
 func (s *screen) act(step marketplace.PlannedStep, way marketplace.Way, target string) fyne.CanvasObject {
-	src, hasForm := s.data.(callform.Source)
-	if hasForm && catchup.IsCall(step.Key) && s.journey.Lands.Date() <= s.journey.Today {
+	if catchup.IsCall(step.Key) && s.journey.Lands.Date() <= s.journey.Today {
 		return ui.CompactButton(xwidget.Quiet, catchup.Label(step.Key), func() {
 			s.focus = target
-			callform.Open(s.desk, src, s.journey.Arrival, step.Key)
+			callform.Open(s.desk, s.data, s.journey.Arrival, step.Key)
 		})
 	}
 	var do func()

@@ -13,14 +13,14 @@ import (
 )
 
 // createLetter reads the letter first, because a name that a PDF cannot show needs a web page.
-func (s *screen) createLetter(src pack.LetterSource) {
+func (s *screen) createLetter() {
 	id, now := s.detail.Arrival, s.desk.Now()
 	var warning string
 	read := func(ctx context.Context) (letter report.Report, err error) {
-		if warning, err = pack.LetterWarning(ctx, src, id, now); err != nil {
+		if warning, err = pack.LetterWarning(ctx, s.data, id, now); err != nil {
 			return letter, err
 		}
-		return pack.Letter(ctx, src, id, now)
+		return pack.Letter(ctx, s.data, id, now)
 	}
 	deskwork.Load(s.desk, &s.asking, read, func(letter report.Report) {
 		if report.Unprintable(letter) != "" {

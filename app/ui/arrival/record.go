@@ -16,21 +16,16 @@ import (
 	"settle.example/settle/internal/feature/namedhelp"
 	"settle.example/settle/internal/orgname"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/held"
-	"settle.example/settle/marketplace/pack"
-	"settle.example/settle/marketplace/safety"
 )
 
 // recordActions returns what the More menu offers.
 func (s *screen) recordActions(d marketplace.ArrivalDetail) (all []*xwidget.Button) {
 	add := func(text string, do func()) { all = append(all, xwidget.NewButton(xwidget.Quiet, text, do)) }
-	if src, ok := s.data.(safety.Source); ok {
-		for _, home := range s.homesToChooseFrom() {
-			add("Report a problem (staying with "+home.name+")", func() { safetyforms.Report(s.desk, src, s.problem(home.booking), nil) })
-		}
-		if all == nil {
-			add("Report a problem", func() { safetyforms.Report(s.desk, src, s.problem(cmp.Or(s.stay.latest, d.Booking)), nil) })
-		}
+	for _, home := range s.homesToChooseFrom() {
+		add("Report a problem (staying with "+home.name+")", func() { safetyforms.Report(s.desk, s.data, s.problem(home.booking), nil) })
+	}
+	if all == nil {
+		add("Report a problem", func() { safetyforms.Report(s.desk, s.data, s.problem(cmp.Or(s.stay.latest, d.Booking)), nil) })
 	}
 	if d.Flight != "" || d.Airport != "" {
 		add("Copy flight details", s.copyFlight)
@@ -41,18 +36,14 @@ func (s *screen) recordActions(d marketplace.ArrivalDetail) (all []*xwidget.Butt
 		if s.journey.Home.State < marketplace.HomeFound || s.needsRoom() {
 			add("Has their own home", s.askOwnHome)
 		}
-		if src, ok := s.data.(pack.LetterSource); ok {
-			add("Save letter for an agent or bank", func() { s.createLetter(src) })
-		}
+		add("Save letter for an agent or bank", s.createLetter)
 		add("Merge with a duplicate record", s.chooseDuplicate)
 		add("Move to another trust", s.chooseTrust)
 		add("Close arrival", s.closeArrival)
 	} else if !d.JoinedTo.IsZero() {
 		add("Reopen", s.reopen)
 	}
-	if src, ok := s.data.(held.Source); ok {
-		add("Save a copy of their data", func() { ui.SaveHeld(s.desk, src, d.Arrival) })
-	}
+	add("Save a copy of their data", func() { ui.SaveHeld(s.desk, s.data, d.Arrival) })
 	add("Erase personal details", s.erase)
 	return all
 }

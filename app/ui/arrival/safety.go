@@ -27,7 +27,7 @@ type stayRecord struct {
 }
 
 func readStay(ctx context.Context, data Data, d *marketplace.ArrivalDetail) (stayRecord, error) {
-	return safetyforms.Read(ctx, data, func(v marketplace.View) (r stayRecord, err error) {
+	return safety.ReadAll(ctx, data, func(v marketplace.View) (r stayRecord, err error) {
 		if r.stopped, err = safetyforms.StoppedBookings(v); err != nil {
 			return r, err
 		}
@@ -59,17 +59,15 @@ func latestStay(bookings []marketplace.BookingRow, today marketplace.Date) marke
 
 // safetyAction lets a pastoral contact report a problem, even before there is a booking.
 func (s *screen) safetyAction() []fyne.CanvasObject {
-	src, ok := s.data.(safety.Source)
-	if !ok || s.journey.Team[marketplace.TeamPastoral].Person != s.desk.Me().Person {
+	if s.journey.Team[marketplace.TeamPastoral].Person != s.desk.Me().Person {
 		return nil
 	}
-	return []fyne.CanvasObject{safetyforms.ReportButton(s.desk, src, safety.Report{Person: s.detail.Arrival}, false)}
+	return []fyne.CanvasObject{safetyforms.ReportButton(s.desk, s.data, safety.Report{Person: s.detail.Arrival}, false)}
 }
 
 // stayQuestions offers the three questions once a stay has begun, with the guest's last answers.
 func (s *screen) stayQuestions() fyne.CanvasObject {
-	src, ok := s.data.(safety.Source)
-	if !ok || !s.stay.feedback.ForGuest {
+	if !s.stay.feedback.ForGuest {
 		return nil
 	}
 	var words fyne.CanvasObject = xwidget.NewText(xwidget.Muted, "Ask in private whether they feel safe, how it is going and "+
@@ -83,7 +81,7 @@ func (s *screen) stayQuestions() fyne.CanvasObject {
 	}
 	button := func(label string, booking marketplace.ID) fyne.CanvasObject {
 		answers := safety.Answers{Booking: booking, From: marketplace.SideGuest, Guest: s.detail.Arrival}
-		return ui.CompactButton(xwidget.Secondary, label, func() { safetyforms.Ask(s.desk, src, answers, nil) })
+		return ui.CompactButton(xwidget.Secondary, label, func() { safetyforms.Ask(s.desk, s.data, answers, nil) })
 	}
 	var buttons []fyne.CanvasObject
 	for _, home := range s.homesToChooseFrom() {

@@ -9,8 +9,10 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
+	"settle.example/settle/app/internal/callform"
 	"settle.example/settle/app/internal/notecard"
 	"settle.example/settle/app/internal/parts"
+	"settle.example/settle/app/internal/pickupform"
 	"settle.example/settle/app/internal/refill"
 	"settle.example/settle/app/internal/rolehelp"
 	"settle.example/settle/app/internal/warnings"
@@ -20,6 +22,7 @@ import (
 	"settle.example/settle/internal/feature/correction"
 	"settle.example/settle/internal/feature/namedhelp"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/held"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/safety"
@@ -28,12 +31,14 @@ import (
 
 // Data is what the page reads.
 type Data interface {
-	ArrivalDetail(ctx context.Context, id marketplace.ID) (marketplace.ArrivalDetail, error)
-	Journey(ctx context.Context, id marketplace.ID) (marketplace.Journey, error)
+	callform.Source
+	held.Source
+	notice.Source
+	pack.LetterSource
+	pickupform.Data
+	travel.Source
 	Arrivals(ctx context.Context, f marketplace.ArrivalFilter) ([]marketplace.ArrivalRow, error)
-	Members(ctx context.Context) ([]marketplace.MemberRow, error)
 	Organisations(ctx context.Context) ([]marketplace.OrgRow, error)
-	WithView(ctx context.Context, read func(marketplace.View) error) error
 }
 
 // record is what the page has read.

@@ -16,12 +16,6 @@ import (
 	"settle.example/settle/marketplace/payment"
 )
 
-// staySource is what Data must also be for the page to start with where the guest lives.
-type staySource interface {
-	payment.Source
-	BookingDetail(ctx context.Context, id marketplace.ID) (marketplace.BookingDetail, error)
-}
-
 // lodging is a confirmed booking, or else a bed that was arranged outside Settle.
 type lodging struct {
 	nights  marketplace.Range // from the day that the guest moves in
@@ -41,9 +35,8 @@ type lodgings struct {
 
 // readLodgings reads through BookingDetail, so it shows nobody more than the booking's own page does.
 func readLodgings(ctx context.Context, data Data, r *record, today marketplace.Date) (lodgings, error) {
-	source, ok := data.(staySource)
 	d := &r.detail
-	if !ok || !d.Mine {
+	if !d.Mine {
 		return lodgings{}, nil
 	}
 	var all []lodging
@@ -56,14 +49,14 @@ func readLodgings(ctx context.Context, data Data, r *record, today marketplace.D
 		if row.State != marketplace.StateArrived && (row.State != marketplace.StateConfirmed || row.Dates.To <= today) {
 			continue
 		}
-		b, err := source.BookingDetail(ctx, row.Booking)
+		b, err := data.BookingDetail(ctx, row.Booking)
 		if err != nil && !isHidden(err) {
 			return lodgings{}, err
 		}
 		if err != nil || !slices.Contains(b.Fold.Guests(), d.Arrival) {
 			continue
 		}
-		pay, err := payment.Read(ctx, source, &b)
+		pay, err := payment.Read(ctx, data, &b)
 		if err != nil {
 			return lodgings{}, err
 		}

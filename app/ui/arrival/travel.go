@@ -15,11 +15,10 @@ import (
 )
 
 func readTravel(ctx context.Context, data Data, d *marketplace.ArrivalDetail, now time.Time) (travel.Check, error) {
-	source, ok := data.(travel.Source)
-	if glance, _ := travel.Glance(&d.ArrivalRow, now); !ok || !glance.Applies {
+	if glance, _ := travel.Glance(&d.ArrivalRow, now); !glance.Applies {
 		return travel.Check{}, nil
 	}
-	return travel.Read(ctx, source, d.Arrival, now)
+	return travel.Read(ctx, data, d.Arrival, now)
 }
 
 func (s *screen) emailsToFollowUp() []marketplace.ArrivalMessage {
@@ -67,13 +66,12 @@ func (s *screen) reported(m marketplace.ArrivalMessage) fyne.CanvasObject {
 
 // readPackGaps reads what the buttons beside a failed check need.
 func readPackGaps(ctx context.Context, data Data, r *record, now time.Time) (pack.Member, error) {
-	source, ok := data.(travel.Source)
-	if !ok || len(r.travel.Missing) == 0 {
+	if len(r.travel.Missing) == 0 {
 		return pack.Member{}, nil
 	}
-	phone, err := source.Setting(ctx, pack.SettingPhone)
+	phone, err := data.Setting(ctx, pack.SettingPhone)
 	if err != nil {
 		return pack.Member{}, err
 	}
-	return pack.ReadGaps(ctx, source, r.detail.Arrival, phone, now)
+	return pack.ReadGaps(ctx, data, r.detail.Arrival, phone, now)
 }

@@ -26,7 +26,7 @@ func (s *screen) showEmpty() {
 	default:
 		route := s.route
 		read := func(ctx context.Context) (roster.List, error) {
-			return s.source.Roster(ctx, roster.Filter{Group: roster.Landing, Org: f.Org, Closed: true})
+			return s.data.Roster(ctx, roster.Filter{Group: roster.Landing, Org: f.Org, Closed: true})
 		}
 		ui.Load(s.desk.Work(), &s.emptyLoad, read, func(all roster.List, err error) {
 			switch {

@@ -7,12 +7,12 @@ import (
 	"slices"
 
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/travel"
 )
 
@@ -61,7 +61,7 @@ func (s *screen) notesCell(p *roster.Person, lacks []marketplace.Lack, advice st
 func (s *screen) loadNotes() {
 	people := roster.IDs(slices.DeleteFunc(slices.Clone(s.shown), func(p *roster.Person) bool { return !p.Complete }))
 	read := func(ctx context.Context) (map[marketplace.ID]string, error) {
-		return safetyforms.Read(ctx, s.data, func(v marketplace.View) (map[marketplace.ID]string, error) { return diary.Latest(v, people) })
+		return safety.ReadAll(ctx, s.data, func(v marketplace.View) (map[marketplace.ID]string, error) { return diary.Latest(v, people) })
 	}
 	ui.Load(s.desk.Work(), &s.notesLoad, read, func(notes map[marketplace.ID]string, err error) {
 		if err != nil {

@@ -50,11 +50,11 @@ func (s *screen) capture(only map[marketplace.ID]bool) savelist.Reader {
 	hasAllDates := slices.Contains([]string{expectedAndStaying, everyone, everyoneExpected}, periodOf(s.route))
 	return func(ctx context.Context) (_ listfile.List, err error) {
 		list := listfile.List{Filters: filters, Headings: headings, Partial: isNarrowed || !hasAllDates}
-		if saved.list, err = s.source.Roster(ctx, f); err != nil {
+		if saved.list, err = s.data.Roster(ctx, f); err != nil {
 			return list, err
 		}
 		saved.travel = newWaitingChecker(ctx, s.desk, s.data)
-		teams, err := readStarters(ctx, s.data, roster.IDs(saved.list.People))
+		teams, err := s.data.Starters(ctx, roster.IDs(saved.list.People))
 		for _, p := range saved.checked() {
 			if only != nil && !only[p.Arrival] {
 				continue

@@ -7,6 +7,8 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/asplanned"
+	"settle.example/settle/app/internal/teamchoice"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
@@ -15,31 +17,22 @@ import (
 	"settle.example/settle/marketplace/travel"
 )
 
-// Data is the least that the page can read. It only shows every need if the data also has the store's Roster method.
+// Data is what the page reads.
 type Data interface {
-	Arrivals(ctx context.Context, f marketplace.ArrivalFilter) ([]marketplace.ArrivalRow, error)
-	CountArrivals(ctx context.Context, f marketplace.ArrivalFilter) (int, error)
-}
-
-// GapData is [Data] that also knows what people lack, and who can support them.
-type GapData interface {
-	Data
-	Gaps(ctx context.Context, f marketplace.GapFilter) (marketplace.GapList, error)
-	Members(ctx context.Context) ([]marketplace.MemberRow, error)
+	asplanned.Source
+	roster.Source
+	teamchoice.Data
+	travel.Source
+	ArrivalLeads(ctx context.Context, org string) (map[marketplace.ID]string, error)
+	Starters(ctx context.Context, arrivals []marketplace.ID) (map[marketplace.ID]marketplace.Starter, error)
+	CallsToMake(ctx context.Context) (int, error)
 }
 
 // Open makes the page. It lists who is expected and staying, unless the route has who, days, month, landed, past, within7
 // or show=all. Its other choices are org, lead, text, nobed, closed, sort, down and people. With do=steps, it asks about
 // those people's steps.
-func Open(desk ui.Desk, data GapData, r ui.Route) ui.Screen { return newScreen(desk, data, r) }
-
-// New is [Open], starting with everyone who is expected.
-func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
-	return newScreen(desk, data, r.Set("show", "all"))
-}
-
-func newScreen(desk ui.Desk, data Data, r ui.Route) *screen {
-	s := &screen{desk: desk, data: data, source: sourceOf(desk, data), ticked: map[marketplace.ID]bool{}}
+func Open(desk ui.Desk, data Data, r ui.Route) ui.Screen {
+	s := &screen{desk: desk, data: data, ticked: map[marketplace.ID]bool{}}
 	s.route = withPeriod(r.WithPeople(nil).Set("do", ""), periodOf(r))
 	s.asksSteps = r.Get("do") == "steps"
 	if !s.leads() { // they have no filters to undo a choice with
@@ -55,7 +48,6 @@ func newScreen(desk ui.Desk, data Data, r ui.Route) *screen {
 type screen struct {
 	desk                 ui.Desk
 	data                 Data
-	source               roster.Source
 	route                ui.Route
 	latest, members      ui.Latest
 	notesLoad, emptyLoad ui.Latest
@@ -166,7 +158,7 @@ func (s *screen) load() {
 	f.OrManager, f.Months, f.Private = !s.justTyped, s.leads(), true
 	s.grid.Sort, s.grid.SortDescending = f.Sort, f.Descending
 	s.loading = true
-	read := func(ctx context.Context) (roster.List, error) { return s.source.Roster(ctx, f) }
+	read := func(ctx context.Context) (roster.List, error) { return s.data.Roster(ctx, f) }
 	ui.Load(s.desk.Work(), &s.latest, read, func(list roster.List, err error) {
 		s.list, s.loaded, s.loading = list, err == nil, false
 		if err != nil {

@@ -152,7 +152,7 @@ func (s *screen) loadMore() {
 		return
 	}
 	f.Selected = roster.IDs(selected)
-	read := func(ctx context.Context) (roster.List, error) { return s.source.Roster(ctx, f) }
+	read := func(ctx context.Context) (roster.List, error) { return s.data.Roster(ctx, f) }
 	ui.Load(s.desk.Work(), &s.bar.latest, read, func(list roster.List, err error) {
 		if err != nil {
 			s.desk.Fail(err)

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"settle.example/settle/app/internal/deskwork"
-	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/roster"
@@ -23,7 +22,7 @@ type sharedStep struct {
 }
 
 // sharedSteps returns the steps that are due and only need a tick. Private and legal steps are recorded one person at a time.
-func sharedSteps(ctx context.Context, data optional.Journey, people []*roster.Person) (all []sharedStep, _ error) {
+func sharedSteps(ctx context.Context, data Data, people []*roster.Person) (all []sharedStep, _ error) {
 	for _, p := range people {
 		j, err := data.Journey(ctx, p.Arrival)
 		if err != nil {
@@ -59,12 +58,7 @@ func sharedSteps(ctx context.Context, data optional.Journey, people []*roster.Pe
 }
 
 func (s *screen) markSteps(people []*roster.Person) {
-	data, ok := s.data.(optional.Journey)
-	if !ok {
-		s.desk.Go(ui.ToID(ui.PageArrival, people[0].Arrival))
-		return
-	}
-	read := func(ctx context.Context) ([]sharedStep, error) { return sharedSteps(ctx, data, people) }
+	read := func(ctx context.Context) ([]sharedStep, error) { return sharedSteps(ctx, s.data, people) }
 	deskwork.Load(s.desk, new(ui.Latest), read, func(steps []sharedStep) {
 		if len(steps) == 0 {
 			s.desk.Toast("No steps can be marked as done together. Select a name to see that person’s steps.", nil)

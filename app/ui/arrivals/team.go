@@ -7,20 +7,12 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 )
 
 type starters = map[marketplace.ID]marketplace.Starter
-
-func readStarters(ctx context.Context, data Data, people []marketplace.ID) (starters, error) {
-	if source, ok := data.(optional.Starters); ok {
-		return source.Starters(ctx, people)
-	}
-	return starters{}, nil
-}
 
 // leadFilter chooses one lead's arrivals.
 type leadFilter struct {
@@ -38,15 +30,14 @@ func (f *leadFilter) build(choose func(lead string)) fyne.CanvasObject {
 
 // load fills in the leads, then refreshes the page so that a chosen one is not left under More filters.
 func (f *leadFilter) load(desk ui.Desk, data Data, route *ui.Route, page fyne.CanvasObject) {
-	source, ok := data.(optional.Starters)
-	if !ok || f.Select == nil {
+	if f.Select == nil {
 		return
 	}
 	org := desk.Me().Org
 	if seesAllTrusts(desk) {
 		org = ""
 	}
-	read := func(ctx context.Context) (map[marketplace.ID]string, error) { return source.ArrivalLeads(ctx, org) }
+	read := func(ctx context.Context) (map[marketplace.ID]string, error) { return data.ArrivalLeads(ctx, org) }
 	ui.Load(desk.Work(), &f.latest, read, func(leads map[marketplace.ID]string, _ error) { // the grid reports a store that cannot be read
 		options := []xwidget.Option{anyLead}
 		for id, name := range leads {

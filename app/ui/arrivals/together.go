@@ -137,13 +137,9 @@ func (s *screen) nameTeam(people []*roster.Person) {
 }
 
 func (s *screen) offerColleagues(member *xwidget.Select, role marketplace.TeamRole, people []*roster.Person) {
-	data, ok := s.data.(teamchoice.Data)
-	if !ok {
-		return
-	}
 	org, arrivals := people[0].Org, roster.IDs(people)
 	read := func(ctx context.Context) ([]xwidget.Option, error) {
-		return teamchoice.Read(ctx, data, s.desk.Reference(), role, org, arrivals...)
+		return teamchoice.Read(ctx, s.data, s.desk.Reference(), role, org, arrivals...)
 	}
 	ui.Load(s.desk.Work(), &s.members, read, func(options []xwidget.Option, err error) {
 		member.SetOptions(options)

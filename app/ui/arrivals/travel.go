@@ -15,7 +15,7 @@ import (
 // checker finds out in the background who is ready to travel, so that a list does not wait for their packs.
 type checker struct {
 	desk    ui.Desk
-	source  travel.Source // nil if the data has no packs
+	source  travel.Source
 	changed func()
 	latest  ui.Latest
 
@@ -29,9 +29,7 @@ type checker struct {
 }
 
 func newChecker(desk ui.Desk, data Data, changed func()) *checker {
-	c := &checker{desk: desk, changed: changed, known: map[marketplace.ID]travel.Check{}, asked: map[marketplace.ID]bool{}}
-	c.source, _ = data.(travel.Source)
-	return c
+	return &checker{desk: desk, source: data, changed: changed, known: map[marketplace.ID]travel.Check{}, asked: map[marketplace.ID]bool{}}
 }
 
 // newWaitingChecker reads each check when it is asked for, so that a saved list has no gaps. It is not for the UI goroutine.
@@ -51,7 +49,7 @@ func (c *checker) expire() { clear(c.asked) }
 // of returns a person's check, or false while the first one is being read.
 func (c *checker) of(id marketplace.ID) (travel.Check, bool) {
 	switch {
-	case c.source == nil || c.asked[id]:
+	case c.asked[id]:
 	case c.readNow != nil:
 		c.readNow(id)
 	default:
@@ -60,7 +58,7 @@ func (c *checker) of(id marketplace.ID) (travel.Check, bool) {
 		c.asking = false
 	}
 	check, ok := c.known[id]
-	return check, ok || c.source == nil
+	return check, ok
 }
 
 func (c *checker) readQueue() {

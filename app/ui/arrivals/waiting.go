@@ -3,7 +3,6 @@ package arrivals
 import (
 	"context"
 
-	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -28,8 +27,7 @@ func (s *screen) buildFollowUps() {
 }
 
 func (s *screen) loadFollowUps() {
-	data, ok := s.data.(optional.FollowUps)
-	if !ok || !s.leads() {
+	if !s.leads() {
 		return
 	}
 	planning := s.route.Get("show") == "gaps" // the counts are slow, and nothing to do with looking someone up
@@ -37,10 +35,10 @@ func (s *screen) loadFollowUps() {
 		if !planning {
 			return n, nil
 		}
-		if n.calls, err = data.CallsToMake(ctx); err != nil {
+		if n.calls, err = s.data.CallsToMake(ctx); err != nil {
 			return n, err
 		}
-		accepted, err := data.Bookings(ctx, marketplace.BookingFilter{Mine: true, States: []marketplace.BookingState{marketplace.StateAccepted}})
+		accepted, err := s.data.Bookings(ctx, marketplace.BookingFilter{Mine: true, States: []marketplace.BookingState{marketplace.StateAccepted}})
 		for _, b := range accepted {
 			if b.Side == marketplace.SideGuest {
 				n.confirm++

@@ -95,8 +95,8 @@ func (f *correctionForm) saved(marketplace.Receipt) {
 	if f.next != nil {
 		f.desk.Act(f.next, "", nil)
 	}
-	if source, ok := f.data.(notice.Source); ok && f.readOut.Checked {
-		bookcall.RecordTerms(f.desk, source, f.id, 0, func() {})
+	if f.readOut.Checked {
+		bookcall.RecordTerms(f.desk, f.data, f.id, 0, func() {})
 	}
 	ui.Load(f.desk.Work(), &f.previews, func(ctx context.Context) (marketplace.BookingDetail, error) {
 		return f.data.BookingDetail(ctx, f.id)
@@ -155,15 +155,14 @@ func (f *correctionForm) command() marketplace.Command {
 }
 
 func (f *correctionForm) preview() {
-	source, canPreview := f.data.(caution.Source)
 	c, ready := f.read(false)
 	f.readOut.SetChecked(false) // the figures are about to change
 	pay := f.b.pay
 	ui.Load(f.desk.Work(), &f.previews, func(ctx context.Context) (*correction.Preview, error) {
-		if !ready || !canPreview {
+		if !ready {
 			return nil, nil
 		}
-		p, err := correction.LoadAssumingArrival(ctx, source, c, pay)
+		p, err := correction.LoadAssumingArrival(ctx, f.data, c, pay)
 		return &p, err
 	}, func(p *correction.Preview, err error) {
 		f.outcome.Objects, f.call.Objects, f.cautions = nil, nil, nil
@@ -224,11 +223,10 @@ func (s *screen) readCorrections(ctx context.Context, b *pageData) error {
 		next, err := s.data.BookingDetail(ctx, id)
 		b.reinstated = err == nil && (next.State.Open() || next.Agreed())
 	}
-	source, ok := s.data.(caution.Source)
-	if !ok || b.Side != marketplace.SideGuest {
+	if b.Side != marketplace.SideGuest {
 		return nil
 	}
-	return source.WithView(ctx, func(v marketplace.View) error {
+	return s.data.WithView(ctx, func(v marketplace.View) error {
 		room := marketplace.Room{Facts: b.room.Facts}
 		forHost, _ := room.Sides(v.System(), &b.Fold, v.Actor(), marketplace.DateOf(v.Now()))
 		inPerson, err := marketplace.AnswersInPerson(v, room.Facts.Host)

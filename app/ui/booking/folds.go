@@ -89,9 +89,5 @@ func (s *screen) loadHistory() {
 }
 
 func (s *screen) readHistory(ctx context.Context) ([]history.Line, error) {
-	if source, ok := s.data.(history.Source); ok {
-		return history.OfBooking(ctx, source, s.id)
-	}
-	b, err := s.data.BookingDetail(ctx, s.id)
-	return history.Steps(&b), err
+	return history.OfBooking(ctx, s.data, s.id)
 }

@@ -32,12 +32,11 @@ func (s *screen) addEmails(t *toolbar) {
 	if s.b.State == marketplace.StateRequested && s.b.Fold.Consent.IsZero() && !s.isHost() && !s.isOnlooker() && !s.b.Clearance.Stopped {
 		t.add(len(t.shown) == 0, "Email the host", s.mail)
 	}
-	src, ok := s.data.(thanks.Source)
 	isLead := s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
-	if !ok || !isLead || s.isOwnRoom() || s.isOnlooker() || !thanks.Hosted(&s.b.room.Room, &s.b.BookingDetail) {
+	if !isLead || s.isOwnRoom() || s.isOnlooker() || !thanks.Hosted(&s.b.room.Room, &s.b.BookingDetail) {
 		return
 	}
-	thank := standing.Thank(s.desk, func(ctx context.Context) (thanks.Email, error) { return thanks.Host(ctx, src, s.id) })
+	thank := standing.Thank(s.desk, func(ctx context.Context) (thanks.Email, error) { return thanks.Host(ctx, s.data, s.id) })
 	if len(t.shown) == 0 && !s.mustAnswer() && !s.b.room.Clearance.Stopped {
 		t.main("Thank the host", thank)
 	} else {

@@ -23,11 +23,10 @@ const moveLabel = "Move guest"
 
 // readMovesFrom finds the booking that the guest will leave for this one.
 func (s *screen) readMovesFrom(ctx context.Context, b *pageData) error {
-	source, ok := s.data.(caution.Source)
-	if !ok || !b.State.In(marketplace.StateAccepted, marketplace.StateConfirmed) || !s.desk.Me().Speaks(b.GuestOrg) {
+	if !b.State.In(marketplace.StateAccepted, marketplace.StateConfirmed) || !s.desk.Me().Speaks(b.GuestOrg) {
 		return nil
 	}
-	return source.WithView(ctx, func(v marketplace.View) (err error) {
+	return s.data.WithView(ctx, func(v marketplace.View) (err error) {
 		b.movesFrom, err = b.Fold.MovesFrom(v)
 		if !b.movesFrom.IsZero() && b.Gap.Kind == marketplace.GapDouble { // the page's main button ends it
 			b.Gap = marketplace.Gap{}
@@ -76,10 +75,8 @@ func (s *screen) chooseMove(rows []marketplace.BookingRow) {
 func (s *screen) moveFrom(old marketplace.ID) {
 	read := func(ctx context.Context) (f *moveForm, err error) {
 		f = &moveForm{s: s}
-		if source, ok := s.data.(caution.Source); ok {
-			move := marketplace.MoveBooking{Booking: old, To: s.id, Finish: true}
-			f.warnings = caution.Load(ctx, source, move).Warnings().Sentences(caution.Read)
-		}
+		move := marketplace.MoveBooking{Booking: old, To: s.id, Finish: true}
+		f.warnings = caution.Load(ctx, s.data, move).Warnings().Sentences(caution.Read)
 		f.old, err = s.data.BookingDetail(ctx, old)
 		return f, err
 	}

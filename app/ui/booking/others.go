@@ -248,11 +248,9 @@ func (s *screen) offerRooms() {
 func (s *screen) reportFirst() fyne.CanvasObject {
 	warning := xwidget.NewBanner(xwidget.BannerWarning, "Is the guest moving for their safety?",
 		"Report a safety problem first, or this host could trace the new room.")
-	if src, ok := s.data.(safety.Source); ok {
-		warning.AddBelow(compact("Report a problem", func() {
-			s.closeRooms()
-			safetyforms.Report(s.desk, src, safety.Report{Booking: s.id, Kind: safety.KindSafety}, nil)
-		}))
-	}
+	warning.AddBelow(compact("Report a problem", func() {
+		s.closeRooms()
+		safetyforms.Report(s.desk, s.data, safety.Report{Booking: s.id, Kind: safety.KindSafety}, nil)
+	}))
 	return warning
 }

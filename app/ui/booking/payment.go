@@ -16,12 +16,10 @@ import (
 )
 
 func (s *screen) readPayment(ctx context.Context, b *pageData) (err error) {
-	if source, ok := s.data.(payment.Source); ok {
-		b.pay, err = payment.Read(ctx, source, &b.BookingDetail)
+	if b.pay, err = payment.Read(ctx, s.data, &b.BookingDetail); err != nil || !b.pay.Recorded() {
+		return err
 	}
-	if source, ok := s.data.(rentpaid.Source); ok && err == nil && b.pay.Recorded() {
-		b.rent, err = rentpaid.OfStay(ctx, source, &b.BookingRow)
-	}
+	b.rent, err = rentpaid.OfStay(ctx, s.data, &b.BookingRow)
 	return err
 }
 

@@ -3,33 +3,26 @@ package booking
 import (
 	"context"
 
-	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/coming"
-	"settle.example/settle/marketplace/notice"
 )
 
 // readPlan reads how the guests arrive, and how messages reach the other side. It must come before the messages are
 // read, so that nothing counts as read without being shown.
 func (s *screen) readPlan(ctx context.Context, b *pageData) (err error) {
-	if source, ok := s.data.(coming.Source); ok {
-		if b.plan, err = source.Plan(ctx, s.id); err != nil {
-			return err
-		}
+	if b.plan, err = s.data.Plan(ctx, s.id); err != nil {
+		return err
 	}
-	if source, ok := s.data.(notice.ConversationSource); ok {
-		b.conversation, err = source.Conversation(ctx, s.id)
-	}
+	b.conversation, err = s.data.Conversation(ctx, s.id)
 	return err
 }
 
 // isPackSent only decides a button's colour, so it is false if the guest's steps cannot be read.
 func (s *screen) isPackSent(ctx context.Context, b *pageData) bool {
-	source, ok := s.data.(optional.Journey)
-	if !ok || b.State != marketplace.StateConfirmed {
+	if b.State != marketplace.StateConfirmed {
 		return false
 	}
-	journey, err := source.Journey(ctx, b.Arrival)
+	journey, err := s.data.Journey(ctx, b.Arrival)
 	step := journey.Step(marketplace.StepPack)
 	return err == nil && step != nil && step.Answered()
 }

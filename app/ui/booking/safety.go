@@ -17,11 +17,7 @@ import (
 
 // readSafety reads the answers and incidents that the user may know of.
 func (s *screen) readSafety(ctx context.Context, b *pageData) error {
-	src, ok := s.data.(safety.Source)
-	if !ok {
-		return nil
-	}
-	return src.WithView(ctx, func(v marketplace.View) (err error) {
+	return s.data.WithView(ctx, func(v marketplace.View) (err error) {
 		if b.feedback, err = safety.FeedbackOn(v, s.id); err != nil {
 			return err
 		}
@@ -41,11 +37,10 @@ func (s *screen) isOwnRoom() bool {
 
 // safetyAction is for everyone who can open the booking: its host, leads and the guest's pastoral contact.
 func (s *screen) safetyAction() []fyne.CanvasObject {
-	src, ok := s.data.(safety.Source)
-	if !ok || s.b.State == marketplace.StateDraft {
+	if s.b.State == marketplace.StateDraft {
 		return nil
 	}
-	report := safetyforms.ReportButton(s.desk, src, safety.Report{Booking: s.id}, s.isOwnRoom())
+	report := safetyforms.ReportButton(s.desk, s.data, safety.Report{Booking: s.id}, s.isOwnRoom())
 	if b, ok := report.(*xwidget.Button); ok {
 		b.Kind = xwidget.Quiet
 	}
@@ -57,11 +52,10 @@ func isToDealWith(x safety.Incident) bool { return x.Open && !x.ReporterOnly }
 
 // feedback has the 3 questions and the other incidents. A host's depends only on what they entered.
 func (s *screen) feedback() section {
-	src, ok := s.data.(safety.Source)
-	if !ok || s.b.State == marketplace.StateDraft {
+	if s.b.State == marketplace.StateDraft {
 		return section{}
 	}
-	given, incidents, buttons := s.b.feedback.Given, s.b.incidents, s.questionButtons(src)
+	given, incidents, buttons := s.b.feedback.Given, s.b.incidents, s.questionButtons()
 	if len(buttons)+len(incidents)+len(given) == 0 {
 		return section{}
 	}
@@ -79,12 +73,12 @@ func (s *screen) feedback() section {
 	return x
 }
 
-func (s *screen) questionButtons(src safety.Source) (all []fyne.CanvasObject) {
+func (s *screen) questionButtons() (all []fyne.CanvasObject) {
 	stayed := !s.b.ArrivedOn.IsZero() || s.b.State == marketplace.StateConfirmed && s.b.DueOn() <= s.today()
 	offer := func(possible bool, label string, from marketplace.Side) {
 		if stayed && possible {
 			all = append(all, compact(label, func() {
-				safetyforms.Ask(s.desk, src, safety.Answers{Booking: s.id, From: from}, s.guestOptions())
+				safetyforms.Ask(s.desk, s.data, safety.Answers{Booking: s.id, From: from}, s.guestOptions())
 			}))
 		}
 	}
@@ -96,9 +90,7 @@ func (s *screen) questionButtons(src safety.Source) (all []fyne.CanvasObject) {
 
 // askGuest puts the 3 questions to the guest whom the route names.
 func (s *screen) askGuest() {
-	if src, ok := s.data.(safety.Source); ok {
-		safetyforms.Ask(s.desk, src, safety.Answers{Booking: s.id, From: marketplace.SideGuest, Guest: s.asked}, nil)
-	}
+	safetyforms.Ask(s.desk, s.data, safety.Answers{Booking: s.id, From: marketplace.SideGuest, Guest: s.asked}, nil)
 }
 
 func (s *screen) answers(incidents []safety.Incident, buttons []fyne.CanvasObject) fyne.CanvasObject {

@@ -8,6 +8,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/bookcall"
 	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
@@ -15,24 +16,28 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/feature/rentpaid"
+	"settle.example/settle/internal/feature/thanks"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/coming"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/today"
 )
 
 // Data is what the page reads.
 type Data interface {
-	BookingDetail(ctx context.Context, id marketplace.ID) (marketplace.BookingDetail, error)
-	ArrivalDetail(ctx context.Context, id marketplace.ID) (marketplace.ArrivalDetail, error)
-	Bookings(ctx context.Context, f marketplace.BookingFilter) ([]marketplace.BookingRow, error)
+	bookcall.Data
+	coming.Source
+	notice.ConversationSource
+	pack.RoomPageSource
+	thanks.Source
 	Thread(ctx context.Context, about marketplace.ID) ([]marketplace.Letter, error)
-	RoomDetail(ctx context.Context, id marketplace.ID) (marketplace.RoomDetail, error)
 	FindRooms(ctx context.Context, s marketplace.RoomSearch) ([]marketplace.RoomHit, error)
 	Alternatives(ctx context.Context, booking marketplace.ID) ([]marketplace.RoomHit, error)
 	Organisations(ctx context.Context) ([]marketplace.OrgRow, error)
-	Photo(ctx context.Context, id marketplace.BlobID) ([]byte, error)
+	Agenda(ctx context.Context, q today.Query) (today.Agenda, error)
 }
 
 // pageData is everything that the page shows of a booking.
@@ -197,16 +202,14 @@ func (s *screen) read(ctx context.Context) (b pageData, err error) {
 	if code := marketplace.CodeOf(err); err != nil && code != marketplace.NotFound && code != marketplace.NotAllowed {
 		return b, err
 	}
-	if source, ok := s.data.(notice.Source); ok {
-		if b.notices, err = source.Notices(ctx, s.id); err != nil {
-			return b, err
-		}
+	if b.notices, err = s.data.Notices(ctx, s.id); err != nil {
+		return b, err
 	}
-	if source, ok := s.data.(caution.Source); ok && b.State == marketplace.StateAccepted {
-		b.beforeConfirming = caution.Load(ctx, source, marketplace.ConfirmBooking{Booking: s.id}).Warnings().Sentences(caution.Read)
+	if b.State == marketplace.StateAccepted {
+		b.beforeConfirming = caution.Load(ctx, s.data, marketplace.ConfirmBooking{Booking: s.id}).Warnings().Sentences(caution.Read)
 	}
-	if source, ok := s.data.(caution.Source); ok && slices.Contains(b.Actions, marketplace.ActAgree) {
-		b.beforeAgreeing = caution.Load(ctx, source, marketplace.AnswerChange{Booking: s.id, Agree: true}).Sentences(caution.Read)
+	if slices.Contains(b.Actions, marketplace.ActAgree) {
+		b.beforeAgreeing = caution.Load(ctx, s.data, marketplace.AnswerChange{Booking: s.id, Agree: true}).Sentences(caution.Read)
 	}
 	if err = s.readPayment(ctx, &b); err != nil {
 		return b, err

@@ -28,8 +28,8 @@ func (s *screen) addSharing(t *toolbar) {
 		t.add(false, "Remove one guest", s.removeGuest)
 	}
 	booked := s.b.State.In(marketplace.StateConfirmed, marketplace.StateArrived) && s.today() < b.Dates.To && !s.b.Clearance.Stopped
-	if source, ok := s.data.(marketplace.Queries); ok && guest && booked && len(b.Guests()) < s.b.room.Facts.Guests {
-		t.add(false, "Add a guest", func() { s.findSharers(source) })
+	if guest && booked && len(b.Guests()) < s.b.room.Facts.Guests {
+		t.add(false, "Add a guest", s.findSharers)
 	}
 	if len(b.GuestsLeft) > 0 && guest {
 		t.add(false, "Put a guest back", s.restoreGuest)
@@ -108,9 +108,9 @@ func (s *screen) restoreGuest() {
 	}.Show(s.desk)
 }
 
-func (s *screen) findSharers(source marketplace.Queries) {
+func (s *screen) findSharers() {
 	f := marketplace.ArrivalFilter{Org: s.b.GuestOrg, To: s.b.Dates.To, WithoutBed: true, Desc: true}
-	read := func(ctx context.Context) ([]marketplace.ArrivalRow, error) { return source.Arrivals(ctx, f) }
+	read := func(ctx context.Context) ([]marketplace.ArrivalRow, error) { return s.data.Arrivals(ctx, f) }
 	ui.Load(s.desk.Work(), new(ui.Latest), read, func(people []marketplace.ArrivalRow, err error) {
 		people = slices.DeleteFunc(people, func(a marketplace.ArrivalRow) bool { return slices.Contains(s.b.Fold.Guests(), a.Arrival) })
 		if err != nil {

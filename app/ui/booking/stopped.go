@@ -7,11 +7,11 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/today"
 )
 
@@ -20,7 +20,7 @@ func (s *screen) readRehousing(ctx context.Context, b *pageData) (err error) {
 	if !b.feedback.ForGuest || !b.State.Open() {
 		return nil
 	}
-	if b.stopped, err = safetyforms.Read(ctx, s.data, safetyforms.StoppedBookings); err != nil || len(b.stopped) == 0 {
+	if b.stopped, err = safety.ReadAll(ctx, s.data, safetyforms.StoppedBookings); err != nil || len(b.stopped) == 0 {
 		return err
 	}
 	rows, err := s.data.Bookings(ctx, marketplace.BookingFilter{Arrival: b.Arrival, Limit: 50, States: []marketplace.BookingState{
@@ -43,11 +43,7 @@ func (s *screen) readRehousing(ctx context.Context, b *pageData) (err error) {
 
 // readNextStep returns Home's task about this booking if the next bed must be arranged by phone, or has been.
 func (s *screen) readNextStep(ctx context.Context) (*marketplace.Task, error) {
-	source, ok := s.data.(optional.Agenda)
-	if !ok {
-		return nil, nil
-	}
-	agenda, err := source.Agenda(ctx, today.Query{Kind: "move_guest", Limit: 100})
+	agenda, err := s.data.Agenda(ctx, today.Query{Kind: "move_guest", Limit: 100})
 	for _, t := range agenda.Tasks {
 		if ways := t.Ways(); t.About == s.id && len(ways) > 0 {
 			if _, requests := ways[0].Do.(marketplace.RequestBooking); !requests {

@@ -8,7 +8,6 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
-	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/shortage"
 	"settle.example/settle/internal/measure"
@@ -16,17 +15,7 @@ import (
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
 	"settle.example/settle/marketplace/safety"
-	"settle.example/settle/marketplace/visibility"
 )
-
-// forecastSource returns nil unless the user plans beds for others.
-func (s *screen) forecastSource() shortage.Source {
-	data, _ := s.data.(shortage.Source)
-	if !visibility.Planning.OpenTo(s.desk.Me().Roles) {
-		return nil
-	}
-	return data
-}
 
 func (s *screen) forecastView(outlook shortage.Outlook, hiddenRooms string) fyne.CanvasObject {
 	page, answer := xwidget.VBox(look.Space16), xwidget.VBox(look.Space16)
@@ -116,7 +105,7 @@ func (s *screen) uncountedRooms(ctx context.Context) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	policy, err := safetyforms.Read(ctx, s.data, safety.PolicyOf)
+	policy, err := safety.ReadAll(ctx, s.data, safety.PolicyOf)
 	if policy.Required {
 		why = strings.TrimSpace("Rooms are not counted until their hosts are approved. " + why)
 	}

@@ -120,14 +120,13 @@ func suggestNights(who *xwidget.Select, dates *xwidget.DateRangeField, needed ma
 func (s *screen) pastRent(room *xwidget.Select, dates *xwidget.DateRangeField) (field *xwidget.Field, read func() (marketplace.Pence, bool)) {
 	amount, suggested := xwidget.NewMoneyField("a week"), ""
 	suggest := func() {
-		source, ok := s.data.(safety.Source)
 		id, err := marketplace.ParseID(room.Value())
 		night := ui.DateIn(dates.Arrive)
-		if !ok || err != nil || night.IsZero() {
+		if err != nil || night.IsZero() {
 			return
 		}
 		ui.Load(s.desk.Work(), &s.noting, func(ctx context.Context) (*marketplace.Room, error) {
-			return safety.Read(ctx, source, marketplace.View.Room, id)
+			return safety.Read(ctx, s.data, marketplace.View.Room, id)
 		}, func(r *marketplace.Room, err error) {
 			if err == nil && amount.Text() == suggested {
 				amount.SetPence(int64(r.RentOn(night)))

@@ -9,26 +9,34 @@ import (
 
 	"settle.example/settle/app/internal/appeal"
 	"settle.example/settle/app/internal/appealform"
+	"settle.example/settle/app/internal/bookcall"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/roomsearch"
 	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/feature/shortage"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/visibility"
 )
 
 // Data is what the page reads.
 type Data interface {
-	Bookings(ctx context.Context, f marketplace.BookingFilter) ([]marketplace.BookingRow, error)
+	appeal.Source
+	bookcall.Data
+	roomsearch.Source
+	roster.Source
+	shortage.Source
+	standing.ConflictData
 	CountBookings(ctx context.Context, f marketplace.BookingFilter) (int, error)
 	Organisations(ctx context.Context) ([]marketplace.OrgRow, error)
 	Rooms(ctx context.Context, f marketplace.RoomFilter) ([]marketplace.RoomRow, error)
-	Arrivals(ctx context.Context, f marketplace.ArrivalFilter) ([]marketplace.ArrivalRow, error)
 	// Turns returns which person or computer each booking waits for.
 	Turns(ctx context.Context, bookings []marketplace.ID) (map[marketplace.ID]marketplace.Turn, error)
-	standing.ConflictData
+	ClosedNights(ctx context.Context, rooms []marketplace.ID, period marketplace.Range) (map[marketplace.ID][]marketplace.Range, error)
 }
 
 type screen struct {
@@ -69,7 +77,7 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 	if r.Get("whose") == "" && desk.Me().Roles.Has(marketplace.RoleCoordinator) { // as on Home and Arrivals
 		s.c.whose = whoseAll
 	}
-	if s.c.view == viewForecast && s.forecastSource() == nil {
+	if s.c.view == viewForecast && !visibility.Planning.OpenTo(s.desk.Me().Roles) {
 		s.c.view = viewList
 	}
 	return s
@@ -102,11 +110,7 @@ func (s *screen) Content() fyne.CanvasObject {
 }
 
 func (s *screen) appealButton() []fyne.CanvasObject {
-	source, ok := s.data.(appeal.Source)
-	if !ok {
-		return nil
-	}
-	return []fyne.CanvasObject{xwidget.NewButton(xwidget.Secondary, appealform.Label, func() { appealform.Open(s.desk, source) })}
+	return []fyne.CanvasObject{xwidget.NewButton(xwidget.Secondary, appealform.Label, func() { appealform.Open(s.desk, s.data) })}
 }
 
 // FocusSearch focuses the search field.
@@ -202,7 +206,7 @@ func (s *screen) mark(r marketplace.BookingRow) (look.Tone, string) {
 
 func (s *screen) read(ctx context.Context, c choices) (got pageData, err error) {
 	if c.view == viewForecast {
-		if got.outlook, err = s.forecastSource().BedShortages(ctx); err == nil {
+		if got.outlook, err = s.data.BedShortages(ctx); err == nil {
 			got.hiddenRooms, err = s.uncountedRooms(ctx)
 		}
 		return got, err
@@ -216,7 +220,7 @@ func (s *screen) read(ctx context.Context, c choices) (got pageData, err error) 
 	if got.firstConflict, got.conflicts, err = s.firstConflict(ctx, c); err != nil {
 		return got, err
 	}
-	if got.stopped, err = safetyforms.Read(ctx, s.data, safetyforms.StoppedBookings); err != nil {
+	if got.stopped, err = safety.ReadAll(ctx, s.data, safetyforms.StoppedBookings); err != nil {
 		return got, err
 	}
 	if c.view == viewTimeline {

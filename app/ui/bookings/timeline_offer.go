@@ -6,24 +6,15 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/app/internal/bookcall"
 	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/internal/fittags"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/roomsearch"
-	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace"
 )
-
-// placingData is what the timeline needs besides [Data] to take bookings.
-type placingData interface {
-	roster.Source
-	roomsearch.Source
-	bookcall.Data
-}
 
 // offer is the rooms for the selected person.
 type offer struct {
@@ -64,18 +55,17 @@ func (t *timeline) choose(guest marketplace.ID) {
 
 func (t *timeline) loadOffer() {
 	person := t.selected()
-	data, ok := t.s.data.(placingData)
-	if person == nil || !ok {
+	if person == nil {
 		return
 	}
 	ref, nights := t.s.desk.Reference(), person.NightsToBook(t.today())
 	read := func(ctx context.Context) (*offer, error) {
-		guest, err := data.ArrivalDetail(ctx, person.Arrival)
+		guest, err := t.s.data.ArrivalDetail(ctx, person.Arrival)
 		if err != nil {
 			return nil, err
 		}
 		o := &offer{guest: guest.ArrivalRow, search: roomsearch.For(ref, &guest.ArrivalRow, nights)}
-		if o.Choice, err = data.RoomChoice(ctx, o.search); err != nil {
+		if o.Choice, err = t.s.data.RoomChoice(ctx, o.search); err != nil {
 			return nil, err
 		}
 		roomsearch.Sort(o.Hits, guest.Needs)

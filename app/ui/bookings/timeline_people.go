@@ -19,11 +19,10 @@ const mostPeople = 4
 
 // readBedless returns the people whom Home counts, if they match a text. Only the first few and the guest are complete.
 func (s *screen) readBedless(ctx context.Context, guest marketplace.ID, text string) ([]*roster.Person, error) {
-	data, ok := s.data.(placingData)
-	if !ok || !placesGuests(s.desk.Me()) {
+	if !placesGuests(s.desk.Me()) {
 		return nil, nil
 	}
-	list, err := data.Roster(ctx, roster.Filter{Group: roster.NoBed, Text: text, First: mostPeople, InView: []marketplace.ID{guest}})
+	list, err := s.data.Roster(ctx, roster.Filter{Group: roster.NoBed, Text: text, First: mostPeople, InView: []marketplace.ID{guest}})
 	if err != nil || list.OtherDates {
 		return nil, err
 	}

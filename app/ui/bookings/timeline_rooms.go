@@ -6,7 +6,6 @@ import (
 	"maps"
 	"slices"
 
-	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/internal/feature/stayed"
@@ -57,11 +56,7 @@ func (t *timeline) readClosed(ctx context.Context, got stays, everyStay []market
 			closed[b.Room] = append(closed[b.Room], stayed.Dates(b))
 		}
 	}
-	data, ok := t.s.data.(optional.ClosedNights)
-	if !ok {
-		return closed, nil
-	}
-	blocked, err := data.ClosedNights(ctx, slices.Collect(maps.Keys(rooms)), got.period)
+	blocked, err := t.s.data.ClosedNights(ctx, slices.Collect(maps.Keys(rooms)), got.period)
 	for room, nights := range blocked {
 		closed[room] = append(closed[room], nights...)
 	}

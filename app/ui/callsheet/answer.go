@@ -92,10 +92,10 @@ func (s *screen) hold(items []*item, did string, outcome standing.Request, comma
 	s.held, a.stop = append(s.held, a), s.after(undoTime, func() { s.save(a) })
 	if slices.ContainsFunc(a.commands, s.desk.Sharing().Clock.Endangers) { // the shell has a question, which cannot wait
 		s.save(a)
-	} else if data, ok := s.data.(Data); ok {
+	} else {
 		a.forget = s.desk.Work().BeforeClose(func(ctx context.Context) {
 			for _, c := range a.commands { // an answer that has just been saved is refused
-				_, err := data.Do(ctx, c)
+				_, err := s.data.Do(ctx, c)
 				ui.LogFailure(c, err)
 			}
 		})

@@ -75,15 +75,11 @@ func (s *screen) book(it *item, command marketplace.Command) {
 }
 
 func (s *screen) readResult(it *item) {
-	source, ok := s.data.(phonecall.Source)
-	if !ok {
-		return
-	}
 	deskwork.Load(s.desk, new(ui.Latest), func(ctx context.Context) (phonecall.Result, error) {
 		if it.isRoom {
-			return phonecall.AfterHost(ctx, source, it.id, "")
+			return phonecall.AfterHost(ctx, s.data, it.id, "")
 		}
-		return phonecall.AfterVolunteer(ctx, source, it.id)
+		return phonecall.AfterVolunteer(ctx, s.data, it.id)
 	}, func(r phonecall.Result) {
 		switch {
 		case r.State != phonecall.Booked:

@@ -58,7 +58,7 @@ func (s *screen) saveEmails() {
 		if packs, err = s.readyPacks(ctx, guests, phone, now); len(packs) == 0 {
 			return err
 		}
-		if err = ui.RecordExport(ctx, s.desk, accesslog.Of(accesslog.Packs, len(packs))); err != nil {
+		if err = s.desk.RecordExport(ctx, accesslog.Of(accesslog.Packs, len(packs))); err != nil {
 			return err
 		}
 		_, err = pack.Folder{Path: folder, Drafts: true, Write: ui.WriteWhole, Progress: progress}.Save(ctx, packs)

@@ -15,13 +15,9 @@ import (
 
 // checkPacks finds out whether there are packs to create. It runs after the list is shown, because packs are slow to read.
 func (s *screen) checkPacks() {
-	source, canCheck := s.data.(pack.Source)
 	guests, now := s.expected(s.shownItems()), s.desk.Now()
 	ui.Load(s.desk.Work(), &s.latestPacks, func(ctx context.Context) (bool, error) {
-		if !canCheck {
-			return true, nil
-		}
-		return pack.AnyToSend(ctx, source, guests, now)
+		return pack.AnyToSend(ctx, s.data, guests, now)
 	}, func(due bool, err error) {
 		if due = due || err != nil; due != s.packsDue && !s.closed { // the packs page reports the error
 			s.packsDue = due
@@ -55,11 +51,7 @@ func lastToConfirm(items []*item, emails []notice.Draft, now marketplace.Instant
 
 // readyPacks returns the complete first packs of guests who are still to arrive. Any other pack needs a look on its own page.
 func (s *screen) readyPacks(ctx context.Context, guests []marketplace.ID, phone string, now time.Time) ([]pack.Member, error) {
-	source, ok := s.data.(pack.Source)
-	if !ok {
-		return nil, nil
-	}
-	cohort, err := pack.ReadCohort(ctx, source, guests, pack.Choices{Language: marketplace.English, Phone: phone}, now)
+	cohort, err := pack.ReadCohort(ctx, s.data, guests, pack.Choices{Language: marketplace.English, Phone: phone}, now)
 	if err != nil {
 		return nil, err
 	}

@@ -5,22 +5,23 @@ import (
 	"context"
 	"slices"
 
+	"settle.example/settle/app/internal/bookcall"
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/feature/phonecall"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/reply"
 )
 
-// Data is what the page reads. Do is only for answers that are waiting to be saved when Settle closes.
+// Data is what the page reads. Its Do is only for replies, and for answers that are waiting to be saved when Settle closes.
 type Data interface {
-	notice.Source
-	match.Source
+	bookcall.Data
+	pack.Source
+	reply.Store
 	Calls(ctx context.Context) ([]marketplace.CallRow, error)
-	Bookings(ctx context.Context, f marketplace.BookingFilter) ([]marketplace.BookingRow, error)
-	Pairings(ctx context.Context, f marketplace.PairingFilter) ([]marketplace.PairingRow, error)
 	OutdatedPickups(ctx context.Context) ([]marketplace.ArrivalRow, error)
-	Do(ctx context.Context, c marketplace.Command) (marketplace.Receipt, error)
 }
 
 // records is everything that the page is made from.
@@ -48,10 +49,8 @@ type bed struct {
 	refusal   error // why it cannot be confirmed
 }
 
-// read returns only the notices unless the source is a [Data].
-func read(ctx context.Context, source notice.Source, now marketplace.Instant) (r records, err error) {
-	data, ok := source.(Data)
-	if r.notices, err = source.Notices(ctx, marketplace.ID{}); err != nil || !ok {
+func read(ctx context.Context, data Data, now marketplace.Instant) (r records, err error) {
+	if r.notices, err = data.Notices(ctx, marketplace.ID{}); err != nil {
 		return r, err
 	}
 	if err = data.WithView(ctx, r.readAnswers); err != nil {

@@ -16,15 +16,13 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/notice"
-	"settle.example/settle/marketplace/reply"
 )
 
 const title = "Requests"
 
 type screen struct {
 	desk   ui.Desk
-	data   notice.Source
+	data   Data
 	after  xwidget.After
 	latest ui.Latest
 	filter filter
@@ -58,7 +56,7 @@ type screen struct {
 	undoing                undoBar
 	list, body, offline    *fyne.Container
 	page                   fyne.CanvasObject
-	replies                *replies.Panel // nil if the source cannot import them
+	replies                *replies.Panel // nil unless the user may import them
 
 	offlineRoute delivery.Route // that the offline banner describes
 }
@@ -75,17 +73,9 @@ var (
 	_ ui.Undoer   = (*screen)(nil)
 )
 
-// New makes the page without a filter. It shows bookings and searches if data is also a [Data].
-func New(desk ui.Desk, data notice.Source) ui.Screen {
-	return &screen{desk: desk, data: data, after: xwidget.RealTime}
-}
-
 // Open makes the page for a route, whose parameters are who (hosts or volunteers), status, text and call.
 func Open(desk ui.Desk, data Data, r ui.Route, after xwidget.After) ui.Screen {
-	s := New(desk, data).(*screen)
-	s.after, s.filter = after, filter{r.Get("who"), r.Get("status"), r.Get("text")}
-	s.asked = r.GetID("call")
-	return s
+	return &screen{desk: desk, data: data, after: after, filter: filter{r.Get("who"), r.Get("status"), r.Get("text")}, asked: r.GetID("call")}
 }
 
 // Content builds the page and begins to load it.
@@ -102,8 +92,8 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.stopButton.Hidden, s.emailsButton.Hidden, s.nextButton.Hidden = true, true, true
 	s.offline = xwidget.VBox(0)
 	actions, parts := []fyne.CanvasObject{s.stopButton}, []fyne.CanvasObject{s.offline}
-	if store, ok := s.data.(reply.Store); ok && s.desk.Me().Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
-		s.replies = replies.New(s.desk, store, func() { s.page.Refresh() })
+	if s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+		s.replies = replies.New(s.desk, s.data, func() { s.page.Refresh() })
 		parts = append(parts, s.replies.Content())
 		actions = append(actions, xwidget.NewButton(xwidget.Quiet, "Import replies", s.replies.Open))
 	}

@@ -9,7 +9,6 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -21,7 +20,8 @@ import (
 // Data is what the page reads.
 type Data interface {
 	CapPolicies(ctx context.Context) ([]marketplace.CapPolicy, error)
-	CapPreview(ctx context.Context, percent int, areas []marketplace.CapArea) (marketplace.CapPreview, error)
+	AreaMismatches(ctx context.Context) ([]region.Mismatch, error)
+	RoomsOver(ctx context.Context, next marketplace.SetCap) (marketplace.CapPreview, error)
 }
 
 type screen struct {
@@ -82,8 +82,8 @@ func (s *screen) load() {
 	checksRooms := s.mayChange()
 	ui.Load(s.desk.Work(), &s.latest, func(ctx context.Context) (got loaded, err error) {
 		got.policies, err = s.data.CapPolicies(ctx)
-		if rooms, ok := s.data.(optional.AreaMismatches); ok && checksRooms && err == nil {
-			got.mismatches, err = rooms.AreaMismatches(ctx)
+		if checksRooms && err == nil {
+			got.mismatches, err = s.data.AreaMismatches(ctx)
 		}
 		return got, err
 	}, func(got loaded, err error) {

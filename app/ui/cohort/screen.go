@@ -9,6 +9,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/appeal"
 	"settle.example/settle/app/internal/warnings"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
@@ -22,6 +23,7 @@ import (
 
 // Data is what the page reads.
 type Data interface {
+	appeal.Source
 	Market(ctx context.Context) (*cohort.Market, error)
 	Calls(ctx context.Context) ([]marketplace.CallRow, error)
 }

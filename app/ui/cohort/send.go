@@ -8,7 +8,6 @@ import (
 	"settle.example/settle/app/internal/warnings"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/feature/ownroom"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
@@ -31,13 +30,12 @@ func (s *screen) askHosts() {
 }
 
 func (s *screen) planAndAsk(p *cohort.Proposal, notes string) {
-	source, ok := s.data.(caution.Source)
-	if !ok || len(ownroom.Among(p)) == 0 {
+	if len(ownroom.Among(p)) == 0 {
 		s.askToRequest(p, &ownroom.Plan{Commands: p.Calls()}, notes)
 		return
 	}
 	ui.Load(s.desk.Work(), &s.aside, func(ctx context.Context) (*ownroom.Plan, error) {
-		return ownroom.PlanFor(ctx, source, p)
+		return ownroom.PlanFor(ctx, s.data, p)
 	}, func(plan *ownroom.Plan, err error) {
 		switch {
 		case s.proposal != p:

@@ -8,7 +8,6 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/internal/appeal"
 	"settle.example/settle/app/internal/appealform"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
@@ -158,10 +157,8 @@ func (s *screen) wouldHelp() {
 			rows = append(rows, xwidget.NewText(xwidget.Body, "Settle has no suggestions for the rooms that are listed. "+
 				"Check the list to see why each person has no bed."))
 		}
-		if source, ok := s.data.(appeal.Source); ok {
-			rows = append(rows, xwidget.Row(look.Space8, xwidget.Grow(xwidget.NewText(xwidget.Strong, "Ask staff for more rooms")),
-				s.closing(appealform.Label, func() { appealform.Open(s.desk, source) })))
-		}
+		rows = append(rows, xwidget.Row(look.Space8, xwidget.Grow(xwidget.NewText(xwidget.Strong, "Ask staff for more rooms")),
+			s.closing(appealform.Label, func() { appealform.Open(s.desk, s.data) })))
 		fill(content, xwidget.Ruled(rows...))
 	})
 }

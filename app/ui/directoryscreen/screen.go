@@ -16,11 +16,12 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/directory"
+	"settle.example/settle/marketplace/pack"
 )
 
 // Data is what the page reads.
 type Data interface {
-	directory.Source
+	pack.SupportSource
 	Organisations(ctx context.Context) ([]marketplace.OrgRow, error)
 }
 

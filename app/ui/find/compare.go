@@ -20,6 +20,7 @@ import (
 
 // CompareData is what the comparison reads.
 type CompareData interface {
+	caution.Source
 	RoomDetail(ctx context.Context, id marketplace.ID) (marketplace.RoomDetail, error)
 	ArrivalDetail(ctx context.Context, id marketplace.ID) (marketplace.ArrivalDetail, error)
 	Photo(ctx context.Context, id marketplace.BlobID) ([]byte, error)

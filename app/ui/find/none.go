@@ -28,8 +28,8 @@ func (s *screen) showNone() {
 	c := s.c
 	ui.Load(s.desk.Work(), &s.ways, func(ctx context.Context) (n noRooms, err error) {
 		n.ways, err = marketplace.WaysToRooms(ctx, c.search(s.desk.Reference(), firstRooms), s.data.FindRooms)
-		if all, ok := s.data.(roomLister); ok && err == nil {
-			n.hidden, err = marketplace.HiddenRooms(ctx, all.Rooms)
+		if err == nil {
+			n.hidden, err = marketplace.HiddenRooms(ctx, s.data.Rooms)
 		}
 		return n, err
 	},
@@ -42,10 +42,6 @@ func (s *screen) showNone() {
 				s.put(xwidget.Middle(xwidget.NewEmptyState(look.IconRooms, "No rooms are available", n.hidden, s.begin())))
 			}
 		})
-}
-
-type roomLister interface {
-	Rooms(ctx context.Context, f marketplace.RoomFilter) ([]marketplace.RoomRow, error)
 }
 
 // noRooms is what can be done about an empty result.

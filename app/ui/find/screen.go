@@ -13,16 +13,18 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/marketplace"
 )
 
 // Data is what the page reads.
 type Data interface {
+	bookcall.Data
+	roster.Source
 	FindRooms(ctx context.Context, s marketplace.RoomSearch) ([]marketplace.RoomHit, error)
-	Arrivals(ctx context.Context, f marketplace.ArrivalFilter) ([]marketplace.ArrivalRow, error)
-	ArrivalDetail(ctx context.Context, id marketplace.ID) (marketplace.ArrivalDetail, error)
 	Organisations(ctx context.Context) ([]marketplace.OrgRow, error)
 	Photo(ctx context.Context, id marketplace.BlobID) ([]byte, error)
+	Rooms(ctx context.Context, f marketplace.RoomFilter) ([]marketplace.RoomRow, error)
 }
 
 // collapseBelow is the window width below which the filters collapse.

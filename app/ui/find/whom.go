@@ -39,12 +39,8 @@ func (s *screen) loadWhom() {
 
 // countBedless counts as Home and Arrivals do, so that the pages agree.
 func (s *screen) countBedless() {
-	data, ok := s.data.(roster.Source)
-	if !ok {
-		return
-	}
 	read := func(ctx context.Context) (roster.List, error) {
-		return data.Roster(ctx, roster.Filter{Group: roster.NoBed})
+		return s.data.Roster(ctx, roster.Filter{Group: roster.NoBed})
 	}
 	ui.Load(s.desk.Work(), &s.overview, read, func(list roster.List, _ error) { // after an error, no count is shown
 		s.bedless = len(list.People)

@@ -10,30 +10,13 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// DemoRoles is a Backend that can prepare the demo for one role: host, volunteer, lead, coordinator or guardian.
-type DemoRoles interface {
-	DemoAs(ctx context.Context, role marketplace.Roles, progress func(done, total int)) error
-}
-
-// demoKeeper is a Backend that keeps the demo between visits.
-type demoKeeper interface {
-	HasDemo() bool
-	DiscardDemo(ctx context.Context) error
-}
-
 // chooseDemoRole asks who to open the demo as.
 func (p *page) chooseDemoRole() {
-	backend, ok := p.backend.(DemoRoles)
-	if !ok {
-		p.demo()
-		return
-	}
 	intro := xwidget.VBox(look.Space8, xwidget.NewTitle("Choose a role in the demo"),
 		xwidget.NewText(xwidget.Muted, "To try another role, leave the demo and open it again. Any changes that you have "+
 			"made will still be there."))
-	keeper, keeps := p.backend.(demoKeeper)
 	afresh := xwidget.NewCheckBox("Start again with today’s dates, and delete my changes to the demo", nil)
-	if keeps && keeper.HasDemo() {
+	if p.backend.HasDemo() {
 		intro.Add(afresh)
 	}
 	as := func(icon look.Icon, role marketplace.Roles, title, name, sentence string) fyne.CanvasObject {
@@ -41,11 +24,11 @@ func (p *page) chooseDemoRole() {
 			discard := afresh.Checked
 			p.run("Preparing the demo", nil, func(ctx context.Context, progress func(done, total int)) (string, error) {
 				if discard {
-					if err := keeper.DiscardDemo(ctx); err != nil {
+					if err := p.backend.DiscardDemo(ctx); err != nil {
 						return "", err
 					}
 				}
-				return "", backend.DemoAs(ctx, role, progress)
+				return "", p.backend.DemoAs(ctx, role, progress)
 			})
 		}))
 	}

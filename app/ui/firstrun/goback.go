@@ -2,7 +2,6 @@ package firstrun
 
 import (
 	"context"
-	"time"
 
 	"fyne.io/fyne/v2"
 
@@ -11,17 +10,9 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// Adviser is a [Backend] that knows more about its folder.
-type Adviser interface {
-	// DeletedAtLogOff reports whether the operating system may delete the folder when its user logs off.
-	DeletedAtLogOff() bool
-	// EarlierCopy returns a backup that may open although the folder failed with err, or "".
-	EarlierCopy(err error) (path string, made time.Time)
-}
-
 // profileWarning is nil unless the data would be lost at log-off.
 func (p *page) profileWarning() fyne.CanvasObject {
-	if a, ok := p.backend.(Adviser); !ok || !p.joinable || !a.DeletedAtLogOff() {
+	if !p.joinable || !p.backend.DeletedAtLogOff() {
 		return nil
 	}
 	return xwidget.NewBanner(xwidget.BannerWarning, "Windows may delete your Settle data when you log off",
@@ -31,11 +22,7 @@ func (p *page) profileWarning() fyne.CanvasObject {
 
 // goBack offers the copy from before an update. It is nil if there is none.
 func (p *page) goBack(err error) fyne.CanvasObject {
-	a, ok := p.backend.(Adviser)
-	if !ok {
-		return nil
-	}
-	path, made := a.EarlierCopy(err)
+	path, made := p.backend.EarlierCopy(err)
 	if path == "" {
 		return nil
 	}

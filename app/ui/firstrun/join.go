@@ -109,11 +109,10 @@ func (p *page) typed(i Invitation) {
 func (p *page) accept(i Invitation) {
 	kept := func(sentence string) { p.showNotice("Your damaged data file has been kept", sentence) }
 	p.run("Joining "+i.name(), kept, func(ctx context.Context, _ func(int, int)) (string, error) {
-		err := p.backend.Join(ctx)
-		if r, ok := p.backend.(Rejoiner); ok && err == nil {
-			return r.KeptAside(), nil
+		if err := p.backend.Join(ctx); err != nil {
+			return "", err
 		}
-		return "", err
+		return p.backend.KeptAside(), nil
 	})
 }
 

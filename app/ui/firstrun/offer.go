@@ -13,7 +13,7 @@ import (
 	"settle.example/settle/marketplace/written"
 )
 
-// Offering is a [Backend] that knows where offers from people without an invitation go.
+// Offering knows where offers from people without an invitation go.
 type Offering interface {
 	Scheme() signup.Scheme
 	Now() time.Time
@@ -33,11 +33,10 @@ type offer struct {
 
 // offerInstead is for someone who has started to join without an invitation.
 func (p *page) offerInstead() fyne.CanvasObject {
-	outside, ok := p.backend.(Offering)
-	if !ok || p.reference == nil { // a member who is joining again has no use for it
+	if p.reference == nil { // a member who is joining again has no use for it
 		return xwidget.VBox(0)
 	}
-	o := &offer{p: p, outside: outside, scheme: outside.Scheme()}
+	o := &offer{p: p, outside: p.backend, scheme: p.backend.Scheme()}
 	return xwidget.NewButton(xwidget.Secondary, "Offer a room or help without an invitation", o.introduce)
 }
 

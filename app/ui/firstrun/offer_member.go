@@ -12,10 +12,16 @@ import (
 	"settle.example/settle/marketplace/signup"
 )
 
+// MemberData is what a member's offer reads.
+type MemberData interface {
+	ui.ContactSource
+	Words(ctx context.Context, org string) (marketplace.Words, error)
+}
+
 // memberOffer lets a member who is not a host offer a room. Importing their email gives them the role.
 type memberOffer struct {
 	desk                ui.Desk
-	contacts            ui.ContactSource
+	data                MemberData
 	offer               *offer
 	loading, addressing ui.Latest
 }
@@ -23,14 +29,15 @@ type memberOffer struct {
 var _ ui.Reloader = (*memberOffer)(nil)
 
 // NewMemberOffer returns the start page's offer of a room, filled in with the user's details.
-func NewMemberOffer(desk ui.Desk, contacts ui.ContactSource, outside Offering) ui.Screen {
+func NewMemberOffer(desk ui.Desk, data MemberData, outside Offering) ui.Screen {
 	p := &page{window: desk.Window(), work: desk.Work(), reference: desk.Reference(), column: xwidget.Stack(), start: desk.Back}
-	return &memberOffer{desk: desk, contacts: contacts, offer: &offer{p: p, outside: outside, scheme: outside.Scheme(), member: true}}
+	return &memberOffer{desk: desk, data: data, offer: &offer{p: p, outside: outside, scheme: outside.Scheme(), member: true}}
 }
 
 // Content implements [ui.Screen].
 func (s *memberOffer) Content() fyne.CanvasObject {
-	me, frame := s.desk.Me(), s.offer.p.frame()
+	me, p := s.desk.Me(), s.offer.p
+	frame := p.scrolling(xwidget.Inset(look.Space48, look.Space24, look.Space48, look.Space24, p.column))
 	if me.Roles.Has(marketplace.RoleRegistrar | marketplace.RoleCoordinator) {
 		return xwidget.Middle(xwidget.NewEmptyState(look.IconRooms, "You are not a host yet",
 			"You need the host role to offer a room in your home. You can add the role yourself, because you manage access.",
@@ -45,7 +52,7 @@ func (s *memberOffer) Content() fyne.CanvasObject {
 	s.offer.form = form
 	s.offer.introduce()
 	ui.Load(s.desk.Work(), &s.loading, func(ctx context.Context) (marketplace.ContactDetails, error) {
-		return s.contacts.Contact(ctx, me.Person)
+		return s.data.Contact(ctx, me.Person)
 	},
 		func(known marketplace.ContactDetails, _ error) { // without them, the form asks
 			form.email.SetText(known.Email)
@@ -55,19 +62,13 @@ func (s *memberOffer) Content() fyne.CanvasObject {
 	return frame
 }
 
-// wordsSource is what the contacts must also be for the offer to go to the trust's mailbox.
-type wordsSource interface {
-	Words(ctx context.Context, org string) (marketplace.Words, error)
-}
-
 // findMailbox addresses the offer to the team's mailbox, unless the IT team has given an address.
 func (s *memberOffer) findMailbox() {
-	source, ok := s.contacts.(wordsSource)
-	if !ok || s.offer.scheme.Email != "" {
+	if s.offer.scheme.Email != "" {
 		return
 	}
 	org := s.desk.Me().Org
-	ui.Load(s.desk.Work(), &s.addressing, func(ctx context.Context) (marketplace.Words, error) { return source.Words(ctx, org) },
+	ui.Load(s.desk.Work(), &s.addressing, func(ctx context.Context) (marketplace.Words, error) { return s.data.Words(ctx, org) },
 		func(words marketplace.Words, _ error) { // without an address, the page says where to look
 			s.offer.scheme.Email, _ = marketplace.CheckEmail(words.Current(org, "mailbox", marketplace.English).Text)
 		})
@@ -84,7 +85,7 @@ func (s *memberOffer) Reload(marketplace.Change) {
 // nextSteps says what happens once the offer has been sent.
 func (o *offer) nextSteps() string {
 	if o.member {
-		return "A coordinator adds your offer to Settle, and your room appears on your Home page. Your trust then contacts you about " +
+		return "A coordinator adds your offer to Settle, and your room appears on your Home page. Your trust then data you about " +
 			"any checks, such as a reference or a home visit. If you do not hear anything, contact the team that you wrote to."
 	}
 	return signup.NextSteps

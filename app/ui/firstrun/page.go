@@ -31,11 +31,6 @@ type page struct {
 	showsInvitation bool // or is reading one
 }
 
-// New returns the first run: join with an invitation, found a system, look round the demo, or restore a backup.
-func New(window fyne.Window, work *ui.Work, reference *assets.Reference, b Backend) fyne.CanvasObject {
-	return NewStart(window, work, reference, b).Content()
-}
-
 // Start is the first run, for an owner that passes files to it.
 type Start struct {
 	p       *page
@@ -54,7 +49,7 @@ func (s *Start) Invited() bool { return s.p.showsInvitation }
 // Open shows the invitation in a file, or what is wrong with it.
 func (s *Start) Open(path string) { s.p.read(path) }
 
-// NewStart is like [New].
+// NewStart returns the first run: join with an invitation, found a system, look round the demo, or restore a backup.
 func NewStart(window fyne.Window, work *ui.Work, reference *assets.Reference, b Backend) *Start {
 	p := &page{window: window, work: work, reference: reference, backend: b, column: xwidget.Stack()}
 	p.start, p.again = p.choose, b.Open
@@ -71,13 +66,14 @@ func Opening() fyne.CanvasObject {
 		xwidget.Middle(xwidget.VBox(look.Space8, xwidget.NewTitle("Settle"), xwidget.NewText(xwidget.Muted, "Opening your data…"))))
 }
 
+// frame puts the choice of text size above the column, because Settings cannot be reached from here.
 func (p *page) frame() fyne.CanvasObject {
-	content := xwidget.Inset(look.Space48, look.Space24, look.Space48, look.Space24, p.column)
-	if preferences, ok := p.backend.(ui.Preferences); ok { // Settings cannot be reached from here
-		choices := xwidget.NewDetails("Text size and contrast", ui.AppearanceCard(preferences))
-		choices.AlignRight()
-		content = xwidget.Inset(look.Space16, look.Space24, look.Space48, look.Space24, xwidget.VBox(look.Space8, choices, p.column))
-	}
+	choices := xwidget.NewDetails("Text size and contrast", ui.AppearanceCard(p.backend))
+	choices.AlignRight()
+	return p.scrolling(xwidget.Inset(look.Space16, look.Space24, look.Space48, look.Space24, xwidget.VBox(look.Space8, choices, p.column)))
+}
+
+func (p *page) scrolling(content fyne.CanvasObject) fyne.CanvasObject {
 	p.scroll = xwidget.NewScroll(content)
 	p.body = xwidget.Stack(p.scroll)
 	return xwidget.Stack(xwidget.NewSurface(look.ColorPage), p.body)
@@ -98,13 +94,6 @@ func (p *page) put(width float32, parts ...fyne.CanvasObject) {
 	if parent := p.window.Content(); parent != nil {
 		parent.Refresh()
 	}
-}
-
-// demo builds the demo system.
-func (p *page) demo() {
-	p.run("Preparing the demo", nil, func(ctx context.Context, progress func(done, total int)) (string, error) {
-		return "", p.backend.Demo(ctx, progress)
-	})
 }
 
 // run runs a long job, passes any notice to the callback, and otherwise opens the folder. A failure returns to the

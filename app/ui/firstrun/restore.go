@@ -76,8 +76,7 @@ func NewTrouble(window fyne.Window, work *ui.Work, err error, b Backend) *Start 
 }
 
 func (p *page) trouble(err error) {
-	restarter, ok := p.backend.(Restarter)
-	keyLost := ok && restarter.KeyLost(err)
+	keyLost := p.backend.KeyLost(err)
 	acts := p.withStartAgain(keyLost,
 		xwidget.NewButton(xwidget.Primary, "Try again", p.backend.Open),
 		xwidget.NewButton(xwidget.Secondary, "Restore a backup", p.restore))

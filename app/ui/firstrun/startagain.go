@@ -9,20 +9,6 @@ import (
 	"settle.example/settle/app/xwidget"
 )
 
-// Restarter is a [Backend] that can make room for a new invitation, when nobody can unlock its folder.
-type Restarter interface {
-	// KeyLost reports whether err means that the folder's secret has gone from the password store.
-	KeyLost(err error) bool
-	// SetAside moves the data out of the way, and returns where it is now.
-	SetAside() (string, error)
-}
-
-// Rejoiner is a [Backend] whose Join can replace a damaged data file.
-type Rejoiner interface {
-	// KeptAside says where that file is now, or returns "".
-	KeptAside() string
-}
-
 const newInvitationLabel = "Use a new invitation"
 
 // joinAgain explains which invitation to ask for when the data file is lost. Nothing is moved until it is used.
@@ -43,20 +29,19 @@ func (p *page) joinAgain() {
 
 // withStartAgain adds the way out for someone who is locked out to their other buttons.
 func (p *page) withStartAgain(lockedOut bool, buttons ...fyne.CanvasObject) []fyne.CanvasObject {
-	r, ok := p.backend.(Restarter)
-	if !ok || !lockedOut {
+	if !lockedOut {
 		return buttons
 	}
-	return append(buttons, xwidget.NewButton(xwidget.Secondary, newInvitationLabel, func() { p.startAgain(r) }))
+	return append(buttons, xwidget.NewButton(xwidget.Secondary, newInvitationLabel, p.startAgain))
 }
 
-func (p *page) startAgain(r Restarter) {
+func (p *page) startAgain() {
 	move := func() {
 		p.run("Moving your locked data", func(folder string) {
 			p.end("Continue", p.backend.Open, xwidget.NewTitle("You can now use a new invitation"),
 				xwidget.NewText(xwidget.Body, "Your locked data is in "+folder+". Erasing personal details does not affect "+
 					"that folder, so delete it when you no longer need it."))
-		}, func(context.Context, func(int, int)) (string, error) { return r.SetAside() })
+		}, func(context.Context, func(int, int)) (string, error) { return p.backend.SetAside() })
 	}
 	back := xwidget.NewButton(xwidget.Secondary, "Back", p.start)
 	p.put(look.ReadableWidth,

@@ -22,11 +22,9 @@ func (p *page) choose() {
 		xwidget.NewTitle("How would you like to start?"),
 		startWay("Look around", "Try it with made-up people.", xwidget.NewButton(xwidget.Primary, "Open the demo", p.chooseDemoRole)),
 		startWay("I have an invitation", "Use the file or code that you were sent.", xwidget.NewButton(xwidget.Secondary, "Join", p.join)))
-	if outside, ok := p.backend.(Offering); ok {
-		o := &offer{p: p, outside: outside, scheme: outside.Scheme()}
-		ways.Add(startWay("I have a spare room or some time", "See what you could earn. You do not need an invitation.",
-			xwidget.NewButton(xwidget.Secondary, "Offer a room or help", o.introduce)))
-	}
+	o := &offer{p: p, outside: p.backend, scheme: p.backend.Scheme()}
+	ways.Add(startWay("I have a spare room or some time", "See what you could earn. You do not need an invitation.",
+		xwidget.NewButton(xwidget.Secondary, "Offer a room or help", o.introduce)))
 	ways.Add(startWay("I am starting a scheme", "For the first person in your area.",
 		xwidget.NewButton(xwidget.Secondary, "Set up a new system", p.found)))
 	ways.Add(xwidget.Flow(look.Space8,
@@ -92,8 +90,7 @@ func (w *welcome) Layout(_ []fyne.CanvasObject, size fyne.Size) {
 }
 
 func (w *welcome) hasLargeText() bool {
-	preferences, ok := w.page.backend.(ui.Preferences)
-	return ok && preferences.Setting(ui.SettingTextSize) != ""
+	return w.page.backend.Setting(ui.SettingTextSize) != ""
 }
 
 func poster() fyne.CanvasObject {

@@ -3,7 +3,6 @@ package home
 import (
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/internal/appeal"
 	"settle.example/settle/app/internal/appealform"
 	"settle.example/settle/app/internal/folderform"
 	"settle.example/settle/app/look"
@@ -61,10 +60,8 @@ func (s *screen) firstSteps(summary today.Summary, comeFirst bool) (rows []fyne.
 		start := func() {
 			switch t.Kind {
 			case today.StepFolder:
-				if source, ok := s.data.(folderform.Source); ok {
-					folderform.Open(s.desk, source, s.load)
-					return
-				}
+				folderform.Open(s.desk, s.data, s.load)
+				return
 			case today.StepCap: // looking is enough
 				s.desk.SetSetting(setting, "seen")
 			}
@@ -80,8 +77,8 @@ func (s *screen) firstSteps(summary today.Summary, comeFirst bool) (rows []fyne.
 		}
 		row.Add(ui.CompactButton(kind, today.KindOf(t.Kind).Button, start))
 		buttons := []fyne.CanvasObject{row}
-		if source, ok := s.data.(appeal.Source); ok && t.Kind == today.StepRooms {
-			row = xwidget.Row(look.Space8, ui.CompactButton(xwidget.Quiet, appealform.Label, func() { appealform.Open(s.desk, source) }))
+		if t.Kind == today.StepRooms {
+			row = xwidget.Row(look.Space8, ui.CompactButton(xwidget.Quiet, appealform.Label, func() { appealform.Open(s.desk, s.data) }))
 			buttons = append(buttons, row) // a second row, so that a narrow window can wrap it
 		}
 		row.Add(s.hideButton("Skip", t.Kind))

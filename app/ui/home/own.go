@@ -42,11 +42,10 @@ func (s *screen) readSections(ctx context.Context, me marketplace.Me) (all []fun
 // loadRepayments warns a lead who also hosts. It follows their tasks, so that it does not delay them.
 func (s *screen) loadRepayments() {
 	me := s.desk.Me()
-	source, ok := s.data.(rentpaid.Source)
-	if !ok || !me.Roles.Has(marketplace.RoleHost) {
+	if !me.Roles.Has(marketplace.RoleHost) {
 		return
 	}
-	read := func(ctx context.Context) (rentpaid.Amounts, error) { return source.HostRent(ctx, me.Person) }
+	read := func(ctx context.Context) (rentpaid.Amounts, error) { return s.data.HostRent(ctx, me.Person) }
 	ui.Load(s.desk.Work(), &s.rentLoad, read, func(rent rentpaid.Amounts, _ error) { // My rooms reports the error
 		if warnings := ownpage.Repayments(s.desk, rent); len(warnings) > 0 || s.repay.Visible() {
 			s.repay.Objects, s.repay.Hidden = warnings, len(warnings) == 0

@@ -8,8 +8,11 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/appeal"
+	"settle.example/settle/app/internal/asplanned"
+	"settle.example/settle/app/internal/callform"
+	"settle.example/settle/app/internal/folderform"
 	"settle.example/settle/app/internal/notecard"
-	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/internal/ownpage"
 	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/internal/rolehelp"
@@ -17,6 +20,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/today"
@@ -24,12 +28,17 @@ import (
 	"settle.example/settle/marketplace/visibility"
 )
 
-// Data is what the page reads. It shows a summary if the data also has the store's Agenda method, and otherwise a
-// plain list.
+// Data is what the page reads.
 type Data interface {
-	Today(ctx context.Context) (marketplace.Today, error)
-	JourneyCounts(ctx context.Context) ([]marketplace.Task, error)
+	appeal.Source
+	asplanned.Source
+	callform.Source
+	folderform.Source
+	rentpaid.Source
+	roster.Counter
 	standing.ConflictData
+	travel.Source
+	ui.ContactSource
 }
 
 // pageData is what the page shows.
@@ -141,20 +150,17 @@ func (s *screen) load() {
 // read loads the tasks and the details of the first conflicts. A conflict whose details fail to load is shown as a
 // plain task.
 func (s *screen) read(ctx context.Context, now time.Time, me marketplace.Me) (d pageData, err error) {
-	counter, counts := s.data.(roster.Counter)
-	d.counted = counts && s.query.Summary && visibility.Arrivals.OpenTo(me.Roles)
+	d.counted = s.query.Summary && visibility.Arrivals.OpenTo(me.Roles)
 	if d.counted {
-		d.Home, err = counter.Home(ctx, s.query)
+		d.Home, err = s.data.Home(ctx, s.query)
 	} else {
-		d.Agenda, err = s.agenda(ctx)
+		d.Agenda, err = s.data.Agenda(ctx, s.query)
 	}
 	if err != nil {
 		return d, err
 	}
-	if source, ok := s.data.(travel.Source); ok {
-		if err := cmp.Or(travel.AddTo(ctx, source, d.First, now), travel.AddTo(ctx, source, d.Tasks, now)); err != nil {
-			return d, err
-		}
+	if err := cmp.Or(travel.AddTo(ctx, s.data, d.First, now), travel.AddTo(ctx, s.data, d.Tasks, now)); err != nil {
+		return d, err
 	}
 	d.conflicts = map[marketplace.ID]standing.Conflict{}
 	for _, t := range slices.Concat(d.First, d.Tasks) {
@@ -166,19 +172,6 @@ func (s *screen) read(ctx context.Context, now time.Time, me marketplace.Me) (d 
 		}
 	}
 	return d, ctx.Err()
-}
-
-func (s *screen) agenda(ctx context.Context) (a today.Agenda, err error) {
-	if data, ok := s.data.(optional.Agenda); ok {
-		return data.Agenda(ctx, s.query)
-	}
-	if a.Today, err = s.data.Today(ctx); err != nil {
-		return a, err
-	}
-	a.First, a.Urgent = a.Tasks, len(a.Tasks)
-	a.ArrivingSoon, a.RoomsToBook = a.ArrivingIn7, a.FreeTonight
-	a.Journeys, err = s.data.JourneyCounts(ctx)
-	return a, err
 }
 
 // date is today in everyday form: Saturday 21 November 2026.

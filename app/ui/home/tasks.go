@@ -144,9 +144,7 @@ func (s *screen) taskButtons(t marketplace.Task) []fyne.CanvasObject {
 	case t.Kind == today.TaskHostEmail || t.Kind == today.TaskVolunteerEmail:
 		return []fyne.CanvasObject{s.buttonTo(kind.Button, taskRoute(t)), buttons[0]}
 	case kind.Topic == today.TopicContact:
-		if source, ok := s.data.(ui.ContactSource); ok {
-			return append(buttons, ui.CompactButton(xwidget.Quiet, kind.Button, func() { ui.EditContact(s.desk, source, s.desk.Me().Person, "") }))
-		}
+		return append(buttons, ui.CompactButton(xwidget.Quiet, kind.Button, func() { ui.EditContact(s.desk, s.data, s.desk.Me().Person, "") }))
 	case t.Kind == today.TaskUnhappyHost, t.Kind == today.TaskUnhappyGuest: // to read before deciding
 		return append([]fyne.CanvasObject{s.buttonTo(kind.Button, taskRoute(t))}, buttons...)
 	case kind.Topic == today.TopicPayments,
@@ -160,11 +158,7 @@ func (s *screen) taskButtons(t marketplace.Task) []fyne.CanvasObject {
 // callButtons replaces a task's ways, because the call's form has them all.
 func (s *screen) callButtons(call marketplace.TickStep) []fyne.CanvasObject {
 	view := ui.CompactButton(xwidget.Quiet, "View arrival", func() { s.desk.Go(ui.ToID(ui.PageArrival, call.Arrival)) })
-	src, ok := s.data.(callform.Source)
-	if !ok {
-		return []fyne.CanvasObject{view}
-	}
-	open := func() { callform.Open(s.desk, src, call.Arrival, call.Step) }
+	open := func() { callform.Open(s.desk, s.data, call.Arrival, call.Step) }
 	return []fyne.CanvasObject{ui.CompactButton(xwidget.Secondary, catchup.Label(call.Step), open), view}
 }
 
@@ -195,7 +189,7 @@ var plannedKinds = map[marketplace.TaskKind]asplanned.Kind{
 // recordButton lets a lead record arrivals or departures without opening each booking. It is nil for other tasks.
 func (s *screen) recordButton(task marketplace.TaskKind, only ...marketplace.ID) fyne.CanvasObject {
 	kind, ok := plannedKinds[task]
-	if _, lists := s.data.(asplanned.Source); !ok || !lists || !s.desk.Me().Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
+	if !ok || !s.desk.Me().Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
 		return nil
 	}
 	return ui.CompactButton(xwidget.Secondary, plannedform.Label(kind), func() { plannedform.Open(s.desk, s.data, kind, only...) })

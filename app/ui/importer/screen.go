@@ -16,6 +16,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/thanks"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/intake"
@@ -25,6 +26,7 @@ import (
 // Store receives the rows. If it is also an [intake.Lister], it recognises people without a reference.
 type Store interface {
 	intake.UndoStore
+	thanks.Source
 	Members(ctx context.Context) ([]marketplace.MemberRow, error)
 }
 

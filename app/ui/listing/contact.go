@@ -9,10 +9,10 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// OwnContact reads the user's contact details. They are empty if data has none to give.
-func OwnContact(ctx context.Context, data any, me marketplace.Me) (marketplace.ContactDetails, error) {
-	if source, ok := data.(ui.ContactSource); ok && !me.Person.IsZero() {
-		return source.Contact(ctx, me.Person)
+// OwnContact reads the user's contact details.
+func OwnContact(ctx context.Context, data ui.ContactSource, me marketplace.Me) (marketplace.ContactDetails, error) {
+	if !me.Person.IsZero() {
+		return data.Contact(ctx, me.Person)
 	}
 	return marketplace.ContactDetails{}, nil
 }

@@ -25,17 +25,16 @@ type Host struct {
 	Org string
 }
 
-// ManagedHosts returns the other hosts whom the user may act for. It returns none if data is not a HostSource.
-func ManagedHosts(ctx context.Context, data any, me marketplace.Me) (hosts []Host, err error) {
-	source, ok := data.(HostSource)
-	if !ok || !me.Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
+// ManagedHosts returns the other hosts whom the user may act for.
+func ManagedHosts(ctx context.Context, data HostSource, me marketplace.Me) (hosts []Host, err error) {
+	if !me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
 		return nil, nil
 	}
-	members, err := source.Members(ctx)
+	members, err := data.Members(ctx)
 	if err != nil {
 		return nil, err
 	}
-	contacts, err := source.Contacts(ctx)
+	contacts, err := data.Contacts(ctx)
 	for _, m := range members {
 		if p := m.Person; !m.This && p.Roles.Has(marketplace.RoleHost) && me.Speaks(p.Org) {
 			hosts = append(hosts, Host{xwidget.Option{Value: p.ID.String(), Label: m.Name, Note: contacts[p.ID].Email}, p.Org})
@@ -55,7 +54,7 @@ func HostOptions(hosts []Host, org string) (options []xwidget.Option) {
 }
 
 // SaveTaxStatement asks where to save a host's statement of income, and writes it. A zero host is the user.
-func SaveTaxStatement(desk ui.Desk, source report.TaxSource, host marketplace.ID) {
+func SaveTaxStatement(desk ui.Desk, source statement.Source, host marketplace.ID) {
 	me, now, export := desk.Me(), desk.Now(), accesslog.About(accesslog.Income, host, desk.Me().Person)
 	file := deskwork.File{
 		Title: "Save the income statement", Name: "income-statement-" + marketplace.DateOf(now).String() + ".pdf",

@@ -13,13 +13,6 @@ import (
 	"settle.example/settle/marketplace/roomoffer"
 )
 
-// roomSource is what Data must also be to find a room that was imported for the user.
-type roomSource interface {
-	Rooms(ctx context.Context, f marketplace.RoomFilter) ([]marketplace.RoomRow, error)
-}
-
-var _ roomSource = marketplace.Queries(nil)
-
 // offersOwnRoom reports whether the route begins a host's own offer.
 func (s *screen) offersOwnRoom() bool {
 	r := s.route
@@ -28,12 +21,11 @@ func (s *screen) offersOwnRoom() bool {
 
 // roomToShow returns the room of the route. A host whose room was imported gets that one, so that they do not offer it twice.
 func (s *screen) roomToShow(ctx context.Context) (marketplace.ID, error) {
-	source, ok := s.data.(roomSource)
-	if !ok || !s.offersOwnRoom() || s.route.Get("another") != "" {
+	if !s.offersOwnRoom() || s.route.Get("another") != "" {
 		return s.route.ID, nil
 	}
 	me := s.desk.Me()
-	rooms, err := source.Rooms(ctx, marketplace.RoomFilter{HostOrg: me.Org, ClaimableBy: me.Person, Limit: claimableRead})
+	rooms, err := s.data.Rooms(ctx, marketplace.RoomFilter{HostOrg: me.Org, ClaimableBy: me.Person, Limit: claimableRead})
 	for _, r := range rooms {
 		if r.Owner == me.Person && (r.State == marketplace.RoomLive || r.State == marketplace.RoomDraft) {
 			return r.Room, err

@@ -71,12 +71,8 @@ func (s *screen) whoAddsHosts() string {
 }
 
 // coordinatorsIn names the coordinators who use Settle.
-func coordinatorsIn(ctx context.Context, data any) (names []string, _ error) {
-	source, ok := data.(listing.HostSource)
-	if !ok {
-		return nil, nil
-	}
-	members, err := source.Members(ctx)
+func coordinatorsIn(ctx context.Context, data Data) (names []string, _ error) {
+	members, err := data.Members(ctx)
 	for _, m := range members {
 		if m.Person.Roles.Has(marketplace.RoleCoordinator) && !m.AlwaysOn && len(m.Devices) > 0 {
 			names = append(names, m.Name)

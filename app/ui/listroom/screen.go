@@ -10,7 +10,6 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
-	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/roomoffer"
@@ -19,13 +18,16 @@ import (
 
 // Data is what the page reads, and where photos are kept.
 type Data interface {
+	listing.HostSource
+	roomoffer.Rooms
+	ui.ContactSource
 	Homes(ctx context.Context) ([]marketplace.HomeRow, error)
 	CapPolicies(ctx context.Context) ([]marketplace.CapPolicy, error)
 	Organisations(ctx context.Context) ([]marketplace.OrgRow, error)
-	RoomDetail(ctx context.Context, id marketplace.ID) (marketplace.RoomDetail, error)
 	Photo(ctx context.Context, id marketplace.BlobID) ([]byte, error)
 	// PutPhoto stores a photo's bytes, already re-encoded and without metadata.
 	PutPhoto(ctx context.Context, jpeg []byte) (marketplace.BlobID, error)
+	Rooms(ctx context.Context, f marketplace.RoomFilter) ([]marketplace.RoomRow, error)
 }
 
 type screen struct {
@@ -145,8 +147,8 @@ func (s *screen) get(ctx context.Context) (pageData, error) {
 		}
 		k.room = &d
 	}
-	if rooms, ok := s.data.(roomoffer.Rooms); ok && k.room != nil {
-		if k.others, err = roomoffer.SameHouse(ctx, rooms, k.room); err != nil {
+	if k.room != nil {
+		if k.others, err = roomoffer.SameHouse(ctx, s.data, k.room); err != nil {
 			return k, err
 		}
 	}
@@ -175,10 +177,10 @@ func (s *screen) get(ctx context.Context) (pageData, error) {
 	if k.contact, err = listing.OwnContact(ctx, s.data, s.desk.Me()); err != nil {
 		return k, err
 	}
-	if k.approval, err = safetyforms.Read(ctx, s.data, roomoffer.OwnApproval); err != nil {
+	if k.approval, err = safety.ReadAll(ctx, s.data, roomoffer.OwnApproval); err != nil {
 		return k, err
 	}
-	rules, err := safetyforms.Read(ctx, s.data, safety.PolicyOf)
+	rules, err := safety.ReadAll(ctx, s.data, safety.PolicyOf)
 	if err != nil {
 		return k, err
 	}

@@ -14,7 +14,6 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/held"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/written"
 )
@@ -92,9 +91,7 @@ func (s *colleagues) open(c match.Colleague) {
 	add(button, "Find a mentor", s.goes(ui.FindVolunteer(match.Need{Arrival: c.Colleague, Kind: marketplace.OfferMentor})))
 	add(button, "Find a career coach", s.goes(ui.FindVolunteer(match.Need{Arrival: c.Colleague, Kind: marketplace.OfferCoach})))
 	add(quietButton, "Edit details", func() { colleagueform.Form{Record: c.RecordColleague, Title: c.Name}.Open(s.desk) })
-	if src, ok := s.data.(held.Source); ok {
-		add(quietButton, "Save a copy of their data", func() { ui.SaveHeld(s.desk, src, c.Colleague) })
-	}
+	add(quietButton, "Save a copy of their data", func() { ui.SaveHeld(s.desk, s.data, c.Colleague) })
 	add(quietButton, "Remove", func() { s.remove(c) })
 	dismiss = s.desk.Sheet(c.Name, xwidget.VBox(look.Space16, titled(s.job(c), helpers(c)), actions))
 }

@@ -8,24 +8,34 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/bookcall"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/held"
 	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/pack"
 )
+
+// Data is what the page reads.
+type Data interface {
+	bookcall.Data
+	held.Source
+	pack.SupportSource
+	waiting.Source
+}
 
 // New makes the page for a route. With arrival it is about one person, and kind and at say which help they need.
 // Otherwise view is cohort (the default), waiting or colleagues.
-func New(desk ui.Desk, data match.Source, r ui.Route) ui.Screen {
+func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 	p := &page{desk: desk, data: data, route: r, body: xwidget.Stack(noteCard("Loading…"))}
-	source, lists := data.(waiting.Source)
 	switch {
 	case !r.GetID("arrival").IsZero():
 		return &person{page: p}
-	case r.Get("view") == "waiting" && lists:
-		return &waitingList{page: p, source: source}
+	case r.Get("view") == "waiting":
+		return &waitingList{page: p}
 	case r.Get("view") == "colleagues":
 		return &colleagues{page: p}
 	}
@@ -35,7 +45,7 @@ func New(desk ui.Desk, data match.Source, r ui.Route) ui.Screen {
 // page is what the views have in common.
 type page struct {
 	desk  ui.Desk
-	data  match.Source
+	data  Data
 	route ui.Route
 
 	latest ui.Latest

@@ -22,7 +22,6 @@ import (
 // waitingList shows who is waiting for help. Its route's org and recent are those of [waiting.Filter].
 type waitingList struct {
 	*page
-	source     waiting.Source
 	filter     waiting.Filter
 	all, shown []waiting.Person
 	search     *xwidget.TextField
@@ -60,7 +59,7 @@ func (s *waitingList) Content() fyne.CanvasObject {
 
 // Reload implements [ui.Reloader].
 func (s *waitingList) Reload(marketplace.Change) {
-	load(s.page, func(ctx context.Context) (waiting.List, error) { return s.source.WaitingForHelp(ctx, s.filter) }, s.show)
+	load(s.page, func(ctx context.Context) (waiting.List, error) { return s.data.WaitingForHelp(ctx, s.filter) }, s.show)
 }
 
 func (s *waitingList) show(found waiting.List) {

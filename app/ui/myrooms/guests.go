@@ -101,11 +101,10 @@ func (m *listData) readGuests(ctx context.Context, data Data, me marketplace.Me,
 func withholdDepartures(ctx context.Context, data Data, ended []marketplace.BookingRow, today marketplace.Date) (
 	past, stillBooked []marketplace.BookingRow, err error,
 ) {
-	source, hasPlans := data.(coming.Source)
 	for _, b := range ended {
 		var plan coming.Plan
-		if hasPlans && b.LeftOn < b.Dates.To {
-			if plan, err = source.Plan(ctx, b.Booking); err != nil {
+		if b.LeftOn < b.Dates.To {
+			if plan, err = data.Plan(ctx, b.Booking); err != nil {
 				return nil, nil, err
 			}
 		}
@@ -122,12 +121,10 @@ func withholdDepartures(ctx context.Context, data Data, ended []marketplace.Book
 
 func readStay(ctx context.Context, data Data, b marketplace.BookingRow) (s stay, err error) {
 	s.BookingRow = b
-	if source, ok := data.(coming.Source); ok {
-		if s.plan, err = source.Plan(ctx, b.Booking); err != nil {
-			return s, err
-		}
+	if s.plan, err = data.Plan(ctx, b.Booking); err != nil {
+		return s, err
 	}
-	if s.pay, err = readPay(ctx, data, b); err != nil {
+	if s.pay, err = data.WhoPays(ctx, b.Booking); err != nil {
 		return s, err
 	}
 	s.terms = s.pay.Rows(payment.ToHost)
@@ -140,14 +137,6 @@ func readStay(ctx context.Context, data Data, b marketplace.BookingRow) (s stay,
 		return s, err
 	}
 	return s, nil
-}
-
-// readPay has only the dates and rent, unless the store can say who pays.
-func readPay(ctx context.Context, data Data, b marketplace.BookingRow) (payment.Stay, error) {
-	if source, ok := data.(payment.HostSource); ok {
-		return source.WhoPays(ctx, b.Booking)
-	}
-	return payment.Of(marketplace.PaymentFacts{}, &marketplace.BookingDetail{BookingRow: b}, nil), nil
 }
 
 // termRows gives a host the dates and money. The booking's page and its dialogs have the terms in full.
@@ -177,12 +166,9 @@ func (s *hosting) addStays(p *ownpage.Page, m listData) {
 }
 
 func (s *hosting) stayCard(p *ownpage.Page, b stay, rooms []marketplace.RoomRow) fyne.CanvasObject {
-	var report fyne.CanvasObject
-	if source, ok := s.data.(safety.Source); ok {
-		report = xwidget.NewButton(xwidget.Quiet, "Report a problem", func() {
-			safetyforms.Report(s.desk, source, safety.Report{Booking: b.Booking}, nil)
-		})
-	}
+	report := xwidget.NewButton(xwidget.Quiet, "Report a problem", func() {
+		safetyforms.Report(s.desk, s.data, safety.Report{Booking: b.Booking}, nil)
+	})
 	var notes []string
 	if len(rooms) > 1 {
 		notes = append(notes, b.RoomTitle)

@@ -85,8 +85,7 @@ func (s *roomPage) nameHost() {
 
 // contactDetails lets the user give their own details. It asks a host whether their leads may answer for them.
 func (s *hosting) contactDetails(d marketplace.ContactDetails, hosts bool) fyne.CanvasObject {
-	source, _ := s.data.(ui.ContactSource) // d came from it
-	change := ui.CompactButton(xwidget.Secondary, "Edit contact details", func() { ui.EditContact(s.desk, source, d.Person, "") })
+	change := ui.CompactButton(xwidget.Secondary, "Edit contact details", func() { ui.EditContact(s.desk, s.data, d.Person, "") })
 	text := "Add your email address or phone number so that we can tell you about requests when you are not using Settle."
 	if contact := cmp.Or(d.Email, d.Phone); contact != "" {
 		text = "Your recruitment leads can use " + contact + " to contact you."

@@ -66,8 +66,8 @@ type listData struct {
 
 func (s *hosting) get(ctx context.Context, me marketplace.Me) (m listData, err error) {
 	hosts := me.Roles.Has(marketplace.RoleHost)
-	if source, ok := s.data.(ui.ContactSource); ok && (hosts || s.onHome) {
-		if m.contact, err = source.Contact(ctx, me.Person); err != nil {
+	if hosts || s.onHome {
+		if m.contact, err = s.data.Contact(ctx, me.Person); err != nil {
 			return m, err
 		}
 	}
@@ -82,7 +82,7 @@ func (s *hosting) get(ctx context.Context, me marketplace.Me) (m listData, err e
 	if m.notes, err = s.readRoomNotes(ctx, m.rooms, me.Person); err != nil {
 		return m, err
 	}
-	if m.approval, err = safetyforms.Read(ctx, s.data, safetyforms.OwnApproval); err != nil {
+	if m.approval, err = safety.ReadAll(ctx, s.data, safetyforms.OwnApproval); err != nil {
 		return m, err
 	}
 	if m.requests, err = readRequests(ctx, s.data, marketplace.ID{}, marketplace.DateOf(s.desk.Now())); err != nil {

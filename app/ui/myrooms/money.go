@@ -24,12 +24,10 @@ type money struct {
 }
 
 func readMoney(ctx context.Context, data Data, host marketplace.ID) (m money, err error) {
-	if source, ok := data.(rentpaid.YearSource); ok {
-		m.year, err = source.OwnYear(ctx)
+	if m.year, err = data.OwnYear(ctx); err != nil {
+		return m, err
 	}
-	if source, ok := data.(rentpaid.Source); ok && err == nil {
-		m.rent, err = source.HostRent(ctx, host)
-	}
+	m.rent, err = data.HostRent(ctx, host)
 	return m, err
 }
 

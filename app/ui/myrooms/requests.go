@@ -68,7 +68,7 @@ func (b *request) readNotes(ctx context.Context, data Data, today marketplace.Da
 		return err
 	}
 	b.tenancy = room.TenancyWarning(today)
-	pay, err := readPay(ctx, data, b.BookingRow)
+	pay, err := data.WhoPays(ctx, b.Booking)
 	if b.terms = pay.Rows(payment.ToHost); err != nil {
 		return err
 	}

@@ -8,23 +8,32 @@ import (
 	"fyne.io/fyne/v2/container"
 
 	"settle.example/settle/app/internal/ownpage"
+	"settle.example/settle/app/internal/statement"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/safety"
 )
 
 // Data is what the pages read.
 type Data interface {
+	coming.Source
+	listing.HostSource
+	rentpaid.YearSource
+	safety.Source
+	statement.Source
+	ui.ContactSource
 	Rooms(ctx context.Context, f marketplace.RoomFilter) ([]marketplace.RoomRow, error)
 	CountRooms(ctx context.Context, f marketplace.RoomFilter) (int, error)
 	RoomDetail(ctx context.Context, id marketplace.ID) (marketplace.RoomDetail, error)
 	BookingDetail(ctx context.Context, id marketplace.ID) (marketplace.BookingDetail, error)
 	Bookings(ctx context.Context, f marketplace.BookingFilter) ([]marketplace.BookingRow, error)
 	Organisations(ctx context.Context) ([]marketplace.OrgRow, error)
-	HostYears(ctx context.Context, person marketplace.ID) ([]marketplace.HostYear, error)
 	Photo(ctx context.Context, id marketplace.BlobID) ([]byte, error)
-	Members(ctx context.Context) ([]marketplace.MemberRow, error)
 	Computers(ctx context.Context) ([]marketplace.ComputerRow, error)
 	// Turns returns which person or computer each booking waits for.
 	Turns(ctx context.Context, bookings []marketplace.ID) (map[marketplace.ID]marketplace.Turn, error)

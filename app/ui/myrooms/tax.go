@@ -13,7 +13,6 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/stayed"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/report"
 )
 
 // tax is a host's income by tax year against the Rent a Room limit.
@@ -41,9 +40,7 @@ var (
 func (s *tax) Content() fyne.CanvasObject {
 	s.header = xwidget.NewPageHeader("Income and tax", "See how your rental income compares with the tax-free Rent a Room "+
 		"limit. Only you can see this page.")
-	if source, ok := s.data.(report.TaxSource); ok {
-		s.header.SetActions(xwidget.NewButton(xwidget.Secondary, "Save statement", func() { listing.SaveTaxStatement(s.desk, source, marketplace.ID{}) }))
-	}
+	s.header.SetActions(xwidget.NewButton(xwidget.Secondary, "Save statement", func() { listing.SaveTaxStatement(s.desk, s.data, marketplace.ID{}) }))
 	s.year = xwidget.Named("Tax year", xwidget.NewSelect("Tax year", nil, func(o xwidget.Option) {
 		s.route = s.route.Set("year", o.Value)
 		s.desk.Replace(s.route)

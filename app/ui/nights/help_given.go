@@ -30,12 +30,8 @@ func (s *screen) tabs() fyne.CanvasObject {
 }
 
 func (s *screen) countHelp(ctx context.Context, f marketplace.NightsFilter, by marketplace.NightsBy) (helpcount.Counts, error) {
-	source, ok := s.data.(helpcount.Source)
-	if !ok {
-		return helpcount.Counts{}, nil
-	}
 	f.By = by
-	return helpcount.Read(ctx, source, f)
+	return helpcount.Read(ctx, s.data, f)
 }
 
 func (s *screen) helpReport(internal bool) report.Help {

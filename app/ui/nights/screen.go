@@ -21,8 +21,10 @@ import (
 	"settle.example/settle/marketplace/report"
 )
 
-// Data is what the page reads. Help is counted if it is also a [helpcount.Source].
+// Data is what the page reads.
 type Data interface {
+	asplanned.Source
+	helpcount.Source
 	Nights(ctx context.Context, f marketplace.NightsFilter) ([]marketplace.NightsRow, error)
 	Stays(ctx context.Context, f marketplace.NightsFilter) ([]marketplace.Stay, error)
 	Organisations(ctx context.Context) ([]marketplace.OrgRow, error)

@@ -208,10 +208,7 @@ func adviceFor(v marketplace.View, request marketplace.AskVolunteer) (advice, er
 // check shows the advice. seen reports whether it was already on the screen.
 func (a *requestDialog) check(request marketplace.AskVolunteer, then func(found advice, seen bool)) {
 	ui.Load(a.s.desk.Work(), &a.checking, func(ctx context.Context) (advice, error) {
-		if source, ok := a.s.data.(match.Source); ok { // Data is released, so it cannot require this
-			return match.Read(ctx, source, adviceFor, request)
-		}
-		return advice{}, nil
+		return match.Read(ctx, a.s.data, adviceFor, request)
 	}, func(found advice, err error) {
 		if err != nil {
 			a.summary.Update(marketplace.Sentence(err))

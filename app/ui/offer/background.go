@@ -27,13 +27,9 @@ func newBackgroundChoice() *backgroundChoice {
 }
 
 func (c *backgroundChoice) load(desk ui.Desk, data Data, loaded func()) {
-	source, ok := data.(match.Source)
-	if !ok {
-		return
-	}
 	me := desk.Me().Person
 	read := func(ctx context.Context) (match.Workload, error) {
-		return match.Read(ctx, source, match.WorkloadOf, me)
+		return match.Read(ctx, data, match.WorkloadOf, me)
 	}
 	ui.Load(desk.Work(), &c.latest, read, func(w match.Workload, err error) {
 		c.loaded, c.stored = err == nil, w.FromAbroad // the offer can be saved without this question

@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
+	"settle.example/settle/app/internal/bookcall"
 	"settle.example/settle/app/internal/refill"
 	"settle.example/settle/app/internal/rolehelp"
 	"settle.example/settle/app/internal/warnings"
@@ -21,9 +22,9 @@ import (
 
 // Data is what the page reads.
 type Data interface {
+	bookcall.Data
 	OfferDetail(ctx context.Context, id marketplace.ID) (marketplace.OfferDetail, error)
-	Arrivals(ctx context.Context, f marketplace.ArrivalFilter) ([]marketplace.ArrivalRow, error)
-	ArrivalDetail(ctx context.Context, id marketplace.ID) (marketplace.ArrivalDetail, error)
+	Members(ctx context.Context) ([]marketplace.MemberRow, error)
 }
 
 type screen struct {

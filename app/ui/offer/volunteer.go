@@ -13,19 +13,7 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/match"
 )
-
-// memberSource is what Data must also be for a lead to make an offer for someone else.
-type memberSource interface {
-	match.Source
-	Members(ctx context.Context) ([]marketplace.MemberRow, error)
-}
-
-var _ memberSource = (interface {
-	match.Source
-	marketplace.Queries
-})(nil)
 
 // newVolunteer is the choice of someone who is not a member yet.
 const newVolunteer = "new"
@@ -78,14 +66,13 @@ func (c *volunteerChoice) newcomer(org string) marketplace.ImportPerson {
 }
 
 func (c *volunteerChoice) load(desk ui.Desk, data Data, loaded func()) {
-	source, ok := data.(memberSource)
-	if !ok || !desk.Me().Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
+	if !desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
 		return
 	}
 	c.field.Show()
 	chosen := c.chosen
 	read := func(ctx context.Context) ([]marketplace.MemberRow, error) {
-		return membersToOfferFor(ctx, source, chosen)
+		return membersToOfferFor(ctx, data, chosen)
 	}
 	deskwork.Load(desk, &c.latest, read, func(members []marketplace.MemberRow) {
 		options := []xwidget.Option{{Label: "Me"}, {Value: newVolunteer, Label: "A new volunteer"}}
@@ -100,7 +87,7 @@ func (c *volunteerChoice) load(desk ui.Desk, data Data, loaded func()) {
 }
 
 // membersToOfferFor lists the members the user may act for. Those who use Settle are left out, except for one.
-func membersToOfferFor(ctx context.Context, source memberSource, except marketplace.ID) ([]marketplace.MemberRow, error) {
+func membersToOfferFor(ctx context.Context, source Data, except marketplace.ID) ([]marketplace.MemberRow, error) {
 	members, err := source.Members(ctx)
 	if err != nil {
 		return nil, err

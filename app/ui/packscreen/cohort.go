@@ -19,7 +19,7 @@ import (
 
 // CohortData is what the page of many packs reads.
 type CohortData interface {
-	pack.Source
+	Data
 	Arrivals(ctx context.Context, f marketplace.ArrivalFilter) ([]marketplace.ArrivalRow, error)
 }
 

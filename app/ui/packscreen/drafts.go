@@ -16,7 +16,7 @@ func writePacks(desk ui.Desk, read func(context.Context) ([]pack.Member, error),
 		if err != nil {
 			return err
 		}
-		if err := ui.RecordExport(ctx, desk, accesslog.Of(accesslog.Packs, len(members))); err != nil {
+		if err := desk.RecordExport(ctx, accesslog.Of(accesslog.Packs, len(members))); err != nil {
 			return err
 		}
 		*saved, err = pack.Folder{Path: folder, Drafts: true, Write: ui.WriteWhole, Progress: progress}.Save(ctx, members)

@@ -46,11 +46,9 @@ func (s *screen) missingCard() fyne.CanvasObject {
 const addLeadPhone = "Add it to the lead’s contact details on the arrival’s page."
 
 // ownPhoneLine asks a lead to save their number. One that they gave as a host is not used until they do.
-func ownPhoneLine(desk ui.Desk, data pack.Source, packsDo string) fyne.CanvasObject {
+func ownPhoneLine(desk ui.Desk, data ui.ContactSource, packsDo string) fyne.CanvasObject {
 	line := warningLine(packsDo + " not have your phone number. To add it, check and save your contact details.")
-	if source, ok := data.(ui.ContactSource); ok {
-		line.Add(xwidget.NewLink("Your contact details", func() { ui.EditContact(desk, source, desk.Me().Person, "") }))
-	}
+	line.Add(xwidget.NewLink("Your contact details", func() { ui.EditContact(desk, data, desk.Me().Person, "") }))
 	return line
 }
 

@@ -15,9 +15,15 @@ import (
 	"settle.example/settle/marketplace/pack"
 )
 
+// Data is what a pack's page reads.
+type Data interface {
+	pack.Source
+	ui.ContactSource
+}
+
 type screen struct {
 	desk   ui.Desk
-	data   pack.Source
+	data   Data
 	route  ui.Route
 	latest ui.Latest
 	pack   *pack.Pack
@@ -38,7 +44,7 @@ var (
 )
 
 // New makes the page of the pack of the route's arrival.
-func New(desk ui.Desk, data pack.Source, r ui.Route) ui.Screen {
+func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 	return &screen{desk: desk, data: data, route: r}
 }
 

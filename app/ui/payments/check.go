@@ -27,16 +27,16 @@ type questions struct {
 	undecided  string // a warning about other stays
 }
 
-func (s *screen) readQuestions(src asplanned.Source, then func(questions)) {
+func (s *screen) readQuestions(then func(questions)) {
 	q := questions{month: s.got.month}
 	read := func(ctx context.Context) (_ questions, err error) {
-		if q.undecided, err = asplanned.UndecidedWarning(ctx, src); err != nil {
+		if q.undecided, err = asplanned.UndecidedWarning(ctx, s.data); err != nil {
 			return q, err
 		}
-		if q.absent, err = asplanned.CheckOngoing(ctx, src, q.month); err != nil {
+		if q.absent, err = asplanned.CheckOngoing(ctx, s.data, q.month); err != nil {
 			return q, err
 		}
-		q.unrecorded, err = asplanned.CheckRent(ctx, src, q.month.Additions)
+		q.unrecorded, err = asplanned.CheckRent(ctx, s.data, q.month.Additions)
 		return q, err
 	}
 	deskwork.Load(s.desk, &s.checking, read, then)
@@ -56,10 +56,10 @@ type stayCheck struct {
 	deduction, recovery, list  *fyne.Container
 }
 
-func (s *screen) askAboutStays(src asplanned.Source, q questions) {
+func (s *screen) askAboutStays(q questions) {
 	c := &stayCheck{screen: s, chosen: map[marketplace.ID]bool{}, list: xwidget.VBox(0)}
 	c.show(q)
-	s.recheck = func() { s.readQuestions(src, c.show) }
+	s.recheck = func() { s.readQuestions(c.show) }
 	format := xwidget.NewSelect("", formats, nil)
 	format.SetValue("xlsx")
 	form := xwidget.WideBox(look.Space8)
@@ -185,9 +185,7 @@ func (c *stayCheck) addAbsent(stay asplanned.Absent) {
 func (c *stayCheck) follow(way marketplace.Way) {
 	switch command := way.Do.(type) {
 	case marketplace.TickStep:
-		if src, ok := c.data.(callform.Source); ok {
-			callform.Open(c.desk, src, command.Arrival, command.Step)
-		}
+		callform.Open(c.desk, c.data, command.Arrival, command.Step)
 		return
 	case marketplace.CorrectBooking, rentpaid.ViewBooking: // these open the booking's page
 		c.dismiss()

@@ -21,15 +21,11 @@ import (
 
 // readEmails reads the month again, because it may just have been exported or corrected.
 func (s *screen) readEmails(ctx context.Context, shown *payment.Month, today marketplace.Date) ([]thanks.RentEmail, error) {
-	src, ok := s.data.(thanks.RentSource)
-	if !ok {
-		return nil, nil
-	}
 	m, err := payment.ReadMonth(ctx, s.data, shown.Org, shown.Days.From, today)
 	if err != nil {
 		return nil, err
 	}
-	return thanks.Rent(ctx, src, m)
+	return thanks.Rent(ctx, s.data, m)
 }
 
 // offerEmails is the last step of an export, and can be repeated. exported is nil unless the list has just been saved.
@@ -88,7 +84,7 @@ func (s *screen) emailHosts(m *payment.Month, read func(context.Context) ([]than
 			return err
 		}
 		all := thanks.Drafts(emails)
-		if err := ui.RecordExport(ctx, s.desk, accesslog.Of(accesslog.DraftEmails, len(all))); err != nil {
+		if err := s.desk.RecordExport(ctx, accesslog.Of(accesslog.DraftEmails, len(all))); err != nil {
 			return err
 		}
 		return drafts.Save(ctx, folder, all)

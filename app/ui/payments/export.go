@@ -6,7 +6,6 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/internal/asplanned"
 	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/internal/wholefile"
 	"settle.example/settle/app/look"
@@ -31,18 +30,13 @@ var formats = []xwidget.Option{
 
 // checkAndExport asks about any stays that the month leaves out or that are in doubt, in the same dialog as the export.
 func (s *screen) checkAndExport() {
-	src, ok := s.data.(asplanned.Source)
-	if !ok {
-		s.export(s.got.month, false, "")
-		return
-	}
 	s.recheck = nil
-	s.readQuestions(src, func(q questions) {
+	s.readQuestions(func(q questions) {
 		if len(q.absent)+len(q.unrecorded) == 0 {
 			s.export(q.month, false, q.undecided)
 			return
 		}
-		s.askAboutStays(src, q)
+		s.askAboutStays(q)
 	})
 }
 
@@ -112,15 +106,11 @@ func (s *screen) save(m *payment.Month, record marketplace.Command, name, choice
 			if err := write(w); err != nil {
 				return err
 			}
-			return ui.RecordExport(ctx, s.desk, accesslog.Of(accesslog.RentOwed, m.People()))
+			return s.desk.RecordExport(ctx, accesslog.Of(accesslog.RentOwed, m.People()))
 		}
-		return wholefile.WriteThen(ctx, s.data, path, file.What, logged, func(ctx context.Context) error { return s.do(ctx, record) })
+		return wholefile.WriteThen(ctx, s.data, path, file.What, logged, func(ctx context.Context) error {
+			_, err := s.data.Do(ctx, record)
+			return err
+		})
 	})
-}
-
-func (s *screen) do(ctx context.Context, c marketplace.Command) (err error) {
-	if store, ok := s.data.(Recorder); ok {
-		_, err = store.Do(ctx, c)
-	}
-	return err
 }

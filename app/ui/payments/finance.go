@@ -58,7 +58,7 @@ func (s *screen) financeRow(m *payment.Month, file *listFile) fyne.CanvasObject 
 func (s *screen) withList(draft notice.Draft, m *payment.Month, file listFile) deskwork.WriteEmails {
 	return func(ctx context.Context, folder string, _ func(int, int)) error {
 		var list bytes.Buffer
-		if err := cmp.Or(file.write(&list), ui.RecordExport(ctx, s.desk, accesslog.Of(accesslog.RentOwed, m.People()))); err != nil {
+		if err := cmp.Or(file.write(&list), s.desk.RecordExport(ctx, accesslog.Of(accesslog.RentOwed, m.People()))); err != nil {
 			return err
 		}
 		attached := eml.File{Name: file.name, MediaType: "application/octet-stream", Content: list.Bytes()}

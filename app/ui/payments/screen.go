@@ -8,13 +8,15 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/asplanned"
+	"settle.example/settle/app/internal/callform"
 	"settle.example/settle/app/internal/wholefile"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/feature/rentpaid"
+	"settle.example/settle/internal/feature/thanks"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/payment"
@@ -23,19 +25,13 @@ import (
 
 // Data is what the page reads.
 type Data interface {
+	accesslog.Recorder
+	asplanned.Source
+	callform.Source
 	payment.MonthSource
+	thanks.RentSource
 	wholefile.Locker
 	Organisations(ctx context.Context) ([]marketplace.OrgRow, error)
-}
-
-// Recorder is [Data] that remembers which lists have been exported.
-type Recorder interface {
-	payment.BooksSource
-	accesslog.Recorder
-}
-
-// sharer is [Data] that knows whether this computer is up to date.
-type sharer interface {
 	Delivery(ctx context.Context) (delivery.Standing, error)
 }
 
@@ -120,11 +116,9 @@ func (s *screen) load() {
 		if d.month, err = payment.ReadMonth(ctx, s.data, org, cmp.Or(day, today), today); err != nil {
 			return d, err
 		}
-		if store, ok := s.data.(sharer); ok {
-			standing, _ := store.Delivery(ctx) // advice must not get in the way of the list
-			d.behind = standing.BeforeExport()
-		}
-		d.unbooked, err = safetyforms.Read(ctx, s.data, safety.UnbookedWarning(d.month.Org, d.month.Days))
+		standing, _ := s.data.Delivery(ctx) // advice must not get in the way of the list
+		d.behind = standing.BeforeExport()
+		d.unbooked, err = safety.ReadAll(ctx, s.data, safety.UnbookedWarning(d.month.Org, d.month.Days))
 		return d, err
 	}, func(d pageData, err error) {
 		defer s.page.Refresh()

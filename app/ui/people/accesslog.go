@@ -72,7 +72,7 @@ func (t *accessLog) load() {
 		return
 	}
 	ui.Load(t.s.desk.Work(), &t.latest, func(ctx context.Context) (accesslog.Log, error) {
-		return accesslog.Read(ctx, t.s.source)
+		return accesslog.Read(ctx, t.s.data)
 	}, func(log accesslog.Log, err error) {
 		t.all, t.loaded = log, err == nil
 		switch {

@@ -75,7 +75,7 @@ func newApprovals(s *screen) *approvals {
 			s.fill()
 		})
 	})
-	t.tell = ui.CompactButton(xwidget.Secondary, "Email the people just approved", func() { goodnews.Show(s.desk, s.source, t.justApproved()...) })
+	t.tell = ui.CompactButton(xwidget.Secondary, "Email the people just approved", func() { goodnews.Show(s.desk, s.data, t.justApproved()...) })
 	all := container.NewGridWrap(fyne.NewSize(170, look.InputHeight), t.all)
 	t.card = xwidget.NewPlainCard(xwidget.Frame(xwidget.Edges{Top: xwidget.Bar(xwidget.Row(look.Space8, xwidget.Inset(0, 0, 0, -3, all), t.record, t.tell))}, t.grid)) // its box is above those of the rows
 	return t

@@ -5,7 +5,6 @@ import (
 	"context"
 
 	"settle.example/settle/app/internal/deskwork"
-	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/safetyforms"
@@ -24,13 +23,12 @@ type reportable struct {
 }
 
 func (s *screen) readReportable(ctx context.Context, org string) (r reportable, err error) {
-	r.arrivals, err = s.source.Arrivals(ctx, marketplace.ArrivalFilter{Org: org})
-	source, hasBookings := s.source.(optional.Bookings)
-	if err != nil || !hasBookings {
+	r.arrivals, err = s.data.Arrivals(ctx, marketplace.ArrivalFilter{Org: org})
+	if err != nil {
 		return r, err
 	}
 	open := []marketplace.BookingState{marketplace.StateConfirmed, marketplace.StateArrived}
-	r.stays, err = source.Bookings(ctx, marketplace.BookingFilter{GuestOrg: org, States: open})
+	r.stays, err = s.data.Bookings(ctx, marketplace.BookingFilter{GuestOrg: org, States: open})
 	return r, err
 }
 

@@ -2,7 +2,6 @@ package people
 
 import (
 	"cmp"
-	"context"
 	"slices"
 
 	"fyne.io/fyne/v2"
@@ -12,22 +11,7 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/report"
 )
-
-// contactData is what Data must also be for leads to look after hosts and volunteers.
-type contactData interface {
-	ui.ContactSource
-	listing.HostSource
-	report.TaxSource
-}
-
-func (s *screen) contacts(ctx context.Context) (map[marketplace.ID]marketplace.ContactDetails, error) {
-	if data, ok := s.data.(contactData); ok {
-		return data.Contacts(ctx)
-	}
-	return nil, nil
-}
 
 func (m *members) contactCell(r marketplace.MemberRow) xwidget.Cell {
 	d := m.s.all.contacts[r.Person.ID]
@@ -40,10 +24,9 @@ func (m *members) contactCell(r marketplace.MemberRow) xwidget.Cell {
 // contact shows how to reach a member, and what their lead can do for them. A registrar can only correct their name. It is
 // nil for anyone else.
 func (m *members) contact(r marketplace.MemberRow, sheet *drawer) fyne.CanvasObject {
-	data, ok := m.s.data.(contactData)
 	desk, id := m.s.desk, r.Person.ID
-	if !ok || !r.This && !desk.Me().Speaks(r.Person.Org) {
-		if ok && m.s.manages() {
+	if !r.This && !desk.Me().Speaks(r.Person.Org) {
+		if m.s.manages() {
 			return xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Edit name", sheet.then(func() { m.rename(r) })))
 		}
 		return nil
@@ -64,12 +47,12 @@ func (m *members) contact(r marketplace.MemberRow, sheet *drawer) fyne.CanvasObj
 		email += " (emails are turned off)"
 	}
 	acts := xwidget.Flow(look.Space8)
-	sheet.add(acts, xwidget.Secondary, "Edit contact details", func() { ui.EditContact(desk, data, id, nameOf(r)) })
+	sheet.add(acts, xwidget.Secondary, "Edit contact details", func() { ui.EditContact(desk, m.s.data, id, nameOf(r)) })
 	button := func(label string, do func()) { sheet.addRare(acts, xwidget.Secondary, label, do) }
 	if !slices.ContainsFunc(r.Devices, func(d marketplace.Device) bool { return !d.Revoked }) {
 		if r.Person.Roles.Has(marketplace.RoleHost) {
 			button("Offer their room", func() { desk.Go(ui.To(ui.PageListRoom).Set("for", id.String())) })
-			button("Save income statement", func() { listing.SaveTaxStatement(desk, data, id) })
+			button("Save income statement", func() { listing.SaveTaxStatement(desk, m.s.data, id) })
 		}
 		if r.Person.Roles.Has(marketplace.RoleVolunteer) {
 			button("Add their offer of help", func() { desk.Go(ui.To(ui.PageOffer).Set("volunteer", id.String())) })

@@ -3,14 +3,26 @@ package people
 import (
 	"context"
 
+	"settle.example/settle/app/internal/folderform"
+	"settle.example/settle/app/internal/statement"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/listing"
+	"settle.example/settle/internal/feature/hostpage"
+	"settle.example/settle/internal/feature/thanks"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/held"
 )
 
 // Data is what the page reads, and how it invites.
 type Data interface {
-	Members(ctx context.Context) ([]marketplace.MemberRow, error)
+	folderform.Source
+	held.MemberSource
+	hostpage.Source
+	listing.HostSource
+	statement.Source
+	thanks.Source
+	ui.ContactSource
 	Organisations(ctx context.Context) ([]marketplace.OrgRow, error)
-	Computers(ctx context.Context) ([]marketplace.ComputerRow, error)
 	Invitations(ctx context.Context) ([]marketplace.InvitationRow, error)
 	// KeptRooms is the rooms whose calendar a computer keeps; WrittenBefore how many of its entries had come here by a moment.
 	KeptRooms(ctx context.Context, device marketplace.DeviceID) ([]marketplace.RoomRow, error)
@@ -19,6 +31,15 @@ type Data interface {
 	Reachable(ctx context.Context) ([]string, error)
 	// Invitation creates an invitation and generates the command's key. at lists the addresses for the joiner.
 	Invitation(ctx context.Context, c marketplace.InvitePerson, at []string) (Invitation, error)
+	Arrivals(ctx context.Context, f marketplace.ArrivalFilter) ([]marketplace.ArrivalRow, error)
+	Offers(ctx context.Context, f marketplace.OfferFilter) ([]marketplace.OfferRow, error)
+	Rooms(ctx context.Context, f marketplace.RoomFilter) ([]marketplace.RoomRow, error)
+	RoomDetail(ctx context.Context, id marketplace.ID) (marketplace.RoomDetail, error)
+	Words(ctx context.Context, org string) (marketplace.Words, error)
+	// Listens reports whether other computers can connect to this one.
+	Listens() bool
+	// AddAddress connects to another computer.
+	AddAddress(ctx context.Context, address string) error
 }
 
 // Invitation is what to hand to somebody: the only copy of its secret, which no list holds.

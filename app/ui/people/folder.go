@@ -14,19 +14,15 @@ import (
 
 // adviseOnFolder adds to an invitation's dialog. It offers a shared folder, or says to give the person access to it.
 func (s *screen) adviseOnFolder(content *fyne.Container, name string) {
-	source, ok := s.data.(folderform.Source)
-	if !ok {
-		return
-	}
 	advice := xwidget.VBox(look.Space8)
 	content.Add(advice)
 	var load func()
 	load = func() {
-		ui.Load(s.desk.Work(), new(ui.Latest), source.SharedFolder, func(now folderform.State, _ error) {
+		ui.Load(s.desk.Work(), new(ui.Latest), s.data.SharedFolder, func(now folderform.State, _ error) {
 			advice.Objects = []fyne.CanvasObject{
 				xwidget.NewText(xwidget.Body, "Laptops at different trusts usually cannot connect to each other. "+
 					"To share changes automatically, choose a shared folder before you save the invitation."),
-				xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, folderform.Label, func() { folderform.Open(s.desk, source, load) })),
+				xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, folderform.Label, func() { folderform.Open(s.desk, s.data, load) })),
 			}
 			if now.Path != "" {
 				advice.Objects = []fyne.CanvasObject{xwidget.NewText(xwidget.Strong, "Give "+name+" permission to edit the shared "+

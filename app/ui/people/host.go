@@ -11,7 +11,6 @@ import (
 
 	"settle.example/settle/app/internal/historycard"
 	"settle.example/settle/app/internal/notecard"
-	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/internal/warnings"
 	"settle.example/settle/app/look"
@@ -20,7 +19,6 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/hostpage"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/report"
 )
 
 // hostRecord is what the page of a host or volunteer shows.
@@ -33,12 +31,11 @@ type hostRecord struct {
 type hostScreen struct {
 	desk   ui.Desk
 	data   Data
-	source hostpage.Source
 	person marketplace.ID
 	shown  hostRecord
 	latest ui.Latest
 
-	photos     *xwidget.Photos // nil if the data has none
+	photos     *xwidget.Photos
 	folds      parts.Folds
 	header     *xwidget.PageHeader
 	page, body *fyne.Container
@@ -48,9 +45,7 @@ var _ ui.Reloader = (*hostScreen)(nil)
 
 // Content builds the page and begins to load it.
 func (s *hostScreen) Content() fyne.CanvasObject {
-	if data, ok := s.data.(optional.Photos); ok {
-		s.photos = listing.Photos(s.desk.Work(), 12, data.Photo)
-	}
+	s.photos = listing.Photos(s.desk.Work(), 12, s.data.Photo)
 	s.header = xwidget.NewPageHeader("Member", "", s.back())
 	s.body = xwidget.VBox(look.PageGap, xwidget.NewCard(xwidget.NewText(xwidget.Muted, "Loading…")))
 	s.page = xwidget.NewPage(s.header, s.body)
@@ -60,9 +55,7 @@ func (s *hostScreen) Content() fyne.CanvasObject {
 
 // Reload reads the page again.
 func (s *hostScreen) Reload(marketplace.Change) {
-	if s.photos != nil {
-		s.photos.Again()
-	}
+	s.photos.Again()
 	s.load()
 }
 
@@ -80,8 +73,8 @@ func (s *hostScreen) openSheet() {
 
 func (s *hostScreen) load() {
 	ui.Load(s.desk.Work(), &s.latest, func(ctx context.Context) (r hostRecord, err error) {
-		if r.Page, err = hostpage.Read(ctx, s.source, s.person); err == nil {
-			r.notes, err = notecard.Read(ctx, s.source, r.Person)
+		if r.Page, err = hostpage.Read(ctx, s.data, s.person); err == nil {
+			r.notes, err = notecard.Read(ctx, s.data, r.Person)
 		}
 		return r, err
 	}, func(r hostRecord, err error) {
@@ -124,8 +117,8 @@ func (s *hostScreen) actions() (all []fyne.CanvasObject) {
 	if add := s.shown.notes.AddButton(s.desk); add != nil {
 		all = append(all, add)
 	}
-	if source, ok := s.data.(report.TaxSource); ok && s.shown.Statement && s.shown.Hosts {
-		save := func() { listing.SaveTaxStatement(s.desk, source, s.shown.Person) }
+	if s.shown.Statement && s.shown.Hosts {
+		save := func() { listing.SaveTaxStatement(s.desk, s.data, s.shown.Person) }
 		all = append(all, xwidget.NewMoreButton(xwidget.NewButton(xwidget.Secondary, "Save income statement", save)))
 	}
 	return append(all, s.back())

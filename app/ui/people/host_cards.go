@@ -79,7 +79,7 @@ func (s *hostScreen) rooms() (cards []fyne.CanvasObject) {
 		if room.Detail != "" { // a stop or an approval can cover only some of a host's rooms
 			words.Add(xwidget.NewText(xwidget.Muted, room.Detail))
 		}
-		if i > 0 || room.Photo.IsZero() || s.photos == nil {
+		if i > 0 || room.Photo.IsZero() {
 			cards = append(cards, parts.Card(words))
 			continue
 		}

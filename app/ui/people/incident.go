@@ -16,10 +16,17 @@ import (
 	"settle.example/settle/marketplace/safety"
 )
 
+// IncidentData is what an incident's page reads.
+type IncidentData interface {
+	safety.Source
+	Members(ctx context.Context) ([]marketplace.MemberRow, error)
+	Bookings(ctx context.Context, f marketplace.BookingFilter) ([]marketplace.BookingRow, error)
+}
+
 // incidentPage shows one incident. It is not a [ui.Titler], so that the palette does not list it among recent pages.
 type incidentPage struct {
 	desk           ui.Desk
-	source         safety.Source
+	data           IncidentData
 	id             marketplace.ID
 	x              safety.Incident
 	latest, asking ui.Latest
@@ -38,8 +45,8 @@ var (
 )
 
 // NewIncident makes the page of the incident that the route names.
-func NewIncident(desk ui.Desk, source safety.Source, r ui.Route) ui.Screen {
-	return &incidentPage{desk: desk, source: source, id: r.ID}
+func NewIncident(desk ui.Desk, data IncidentData, r ui.Route) ui.Screen {
+	return &incidentPage{desk: desk, data: data, id: r.ID}
 }
 
 // Content builds the page and begins to load it.
@@ -73,7 +80,7 @@ func (*incidentPage) Help() []ui.HelpSection { return safetyHelp(viewIncidents) 
 
 func (p *incidentPage) load() {
 	ui.Load(p.desk.Work(), &p.latest, func(ctx context.Context) (safety.Incident, error) {
-		return safety.Read(ctx, p.source, safety.IncidentByID, p.id)
+		return safety.Read(ctx, p.data, safety.IncidentByID, p.id)
 	}, func(x safety.Incident, err error) {
 		if err == nil && reflect.DeepEqual(x, p.x) {
 			return
@@ -122,7 +129,7 @@ func (p *incidentPage) stopBanner() fyne.CanvasObject {
 		return xwidget.NewBanner(xwidget.BannerWarning, title, message+" Only a coordinator can resume them.")
 	}
 	return xwidget.NewBanner(xwidget.BannerWarning, title, message,
-		ui.CompactButton(xwidget.Secondary, "Resume placements", func() { askResume(p.desk, p.source, x.Stopped, x.About) }))
+		ui.CompactButton(xwidget.Secondary, "Resume placements", func() { askResume(p.desk, p.data, x.Stopped, x.About) }))
 }
 
 // statusCard says who owns the incident or how it ended, and has the actions that change this.
@@ -151,8 +158,8 @@ func (p *incidentPage) statusCard() fyne.CanvasObject {
 		}
 		button(xwidget.Secondary, "Close incident", p.close)
 	}
-	if lists, ok := p.source.(subjectLists); ok && !x.ReporterOnly && !x.Misfiled && p.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
-		button(xwidget.Secondary, "Correct who it is about", func() { p.loadSubjects(lists) })
+	if !x.ReporterOnly && !x.Misfiled && p.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
+		button(xwidget.Secondary, "Correct who it is about", p.loadSubjects)
 	}
 	card := xwidget.VBox(look.Space16,
 		xwidget.Row(12, xwidget.NewTag(incidentStatus(x)), xwidget.Grow(xwidget.NewText(xwidget.Body, sentence))))

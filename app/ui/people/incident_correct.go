@@ -15,12 +15,6 @@ import (
 	"settle.example/settle/marketplace/safety"
 )
 
-// subjectLists is what the source must also be for a coordinator to correct an incident.
-type subjectLists interface {
-	Members(ctx context.Context) ([]marketplace.MemberRow, error)
-	Bookings(ctx context.Context, f marketplace.BookingFilter) ([]marketplace.BookingRow, error)
-}
-
 // maxSubjectStays bounds the latest stays that are offered, because each guest's name is decrypted.
 const maxSubjectStays = 300
 
@@ -35,9 +29,9 @@ func (s *subjects) add(label string, c safety.CorrectIncident) {
 	s.corrections = append(s.corrections, c)
 }
 
-func readSubjects(ctx context.Context, lists subjectLists) (all subjects, _ error) {
+func readSubjects(ctx context.Context, data IncidentData) (all subjects, _ error) {
 	all.add("Not known, or already recorded separately", safety.CorrectIncident{})
-	stays, err := lists.Bookings(ctx, marketplace.BookingFilter{Limit: maxSubjectStays, States: []marketplace.BookingState{
+	stays, err := data.Bookings(ctx, marketplace.BookingFilter{Limit: maxSubjectStays, States: []marketplace.BookingState{
 		marketplace.StateConfirmed, marketplace.StateArrived, marketplace.StateCompleted, marketplace.StateEndedEarly,
 	}})
 	if err != nil {
@@ -48,7 +42,7 @@ func readSubjects(ctx context.Context, lists subjectLists) (all subjects, _ erro
 		all.add(host+", hosting "+b.Guest+from, safety.CorrectIncident{Booking: b.Booking})
 		all.add(b.Guest+", guest of "+host+from, safety.CorrectIncident{Booking: b.Booking, AboutGuest: true})
 	}
-	members, err := lists.Members(ctx)
+	members, err := data.Members(ctx)
 	for _, m := range members {
 		if !m.This && !m.AlwaysOn && m.Name != "" {
 			all.add(m.Name+", "+marketplace.OrgLabel(m.Person.Org), safety.CorrectIncident{Person: m.Person.ID})
@@ -57,8 +51,8 @@ func readSubjects(ctx context.Context, lists subjectLists) (all subjects, _ erro
 	return all, err
 }
 
-func (p *incidentPage) loadSubjects(lists subjectLists) {
-	read := func(ctx context.Context) (subjects, error) { return readSubjects(ctx, lists) }
+func (p *incidentPage) loadSubjects() {
+	read := func(ctx context.Context) (subjects, error) { return readSubjects(ctx, p.data) }
 	deskwork.Load(p.desk, &p.asking, read, p.correct)
 }
 

@@ -12,7 +12,6 @@ import (
 
 	"settle.example/settle/app/internal/copies"
 	"settle.example/settle/app/internal/deskwork"
-	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
@@ -52,7 +51,7 @@ func (s *screen) newInvitation() *invitation {
 	v.warning, v.box = xwidget.VBox(0), xwidget.VBox(look.Space16)
 	v.warning.Hide()
 	ui.Load(s.desk.Work(), &s.reachable, s.data.Reachable, func(at []string, err error) {
-		if err == nil && len(at) == 0 && !s.listens() && !s.usesFolder() {
+		if err == nil && len(at) == 0 && !s.data.Listens() && !s.usesFolder() {
 			v.warning.Add(nobodyCanCall())
 			v.hide(v.more.Hidden)
 			v.box.Refresh()
@@ -71,12 +70,6 @@ func (v *invitation) fields() []*xwidget.Field {
 func (v *invitation) hide(hidden bool) {
 	v.more.Hidden = hidden
 	v.warning.Hidden = hidden || len(v.warning.Objects) == 0
-}
-
-// listens reports whether other computers may call this one.
-func (s *screen) listens() bool {
-	l, ok := s.data.(optional.Listener)
-	return !ok || l.Listens()
 }
 
 func nobodyCanCall() fyne.CanvasObject {
@@ -116,10 +109,7 @@ func (s *screen) send(c marketplace.InvitePerson, name string, roles marketplace
 // invite invites another computer of a member.
 func (s *screen) invite(r *marketplace.MemberRow) {
 	deskwork.Load(s.desk, &s.opening, func(ctx context.Context) (copies.Notice, error) {
-		if s.source == nil {
-			return copies.For(r.Name, r.Person.Roles), nil
-		}
-		return safety.Read(ctx, s.source, copies.ForMember, r.Person.ID)
+		return safety.Read(ctx, s.data, copies.ForMember, r.Person.ID)
 	}, func(n copies.Notice) {
 		s.askToInvite(r, n)
 	})

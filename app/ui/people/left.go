@@ -22,13 +22,13 @@ const leftLabel = "This person has left"
 
 // mayRecordLeaving reports whether to offer the action for a member. Nobody removes themselves.
 func (s *screen) mayRecordLeaving(r marketplace.MemberRow) bool {
-	return s.manages() && s.source != nil && !r.This
+	return s.manages() && s.data != nil && !r.This
 }
 
 // left asks who takes over, if there is anything to take over, and then shows what will happen.
 func (s *screen) left(r marketplace.MemberRow) {
 	deskwork.Load(s.desk, &s.opening, func(ctx context.Context) (leaver.Choices, error) {
-		return safety.Read(ctx, s.source, leaver.ChoicesFor, r.Person.ID)
+		return safety.Read(ctx, s.data, leaver.ChoicesFor, r.Person.ID)
 	}, func(c leaver.Choices) {
 		switch {
 		case c.Obstacle != "":
@@ -77,7 +77,7 @@ func (s *screen) askSuccessor(r marketplace.MemberRow, c leaver.Choices) {
 // planLeaving calls planned just before it shows the plan.
 func (s *screen) planLeaving(c leaver.Leave, planned func(), failed func(error)) {
 	ui.Load(s.desk.Work(), &s.opening, func(ctx context.Context) (leaver.Plan, error) {
-		return safety.Read(ctx, s.source, leaver.PlanOf, c)
+		return safety.Read(ctx, s.data, leaver.PlanOf, c)
 	}, func(p leaver.Plan, err error) {
 		if err != nil {
 			failed(err)

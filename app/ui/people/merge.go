@@ -50,7 +50,7 @@ func (m *members) recordWords(person marketplace.ID, name string) string {
 func (m *members) chooseDuplicate(r marketplace.MemberRow) {
 	s := m.s
 	deskwork.Load(s.desk, &s.opening, func(ctx context.Context) (map[marketplace.ID]membermerge.Merge, error) {
-		return safety.Read(ctx, s.source, membermerge.Possible, r.Person.ID)
+		return safety.Read(ctx, s.data, membermerge.Possible, r.Person.ID)
 	}, func(possible map[marketplace.ID]membermerge.Merge) {
 		m.offerDuplicates(r, possible)
 	})
@@ -119,9 +119,9 @@ func (m *members) checkBeds(person marketplace.ID, asked bool) {
 	s := m.s
 	deskwork.Load(s.desk, &s.opening, func(ctx context.Context) ([]membermerge.Pair, error) {
 		if asked {
-			return safety.Read(ctx, s.source, membermerge.AllPairs, person)
+			return safety.Read(ctx, s.data, membermerge.AllPairs, person)
 		}
-		return safety.Read(ctx, s.source, membermerge.SameBeds, person)
+		return safety.Read(ctx, s.data, membermerge.SameBeds, person)
 	}, func(pairs []membermerge.Pair) {
 		switch {
 		case len(pairs) > 0:

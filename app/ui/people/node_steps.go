@@ -10,7 +10,6 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -29,10 +28,8 @@ type nodeSteps struct {
 func (s *screen) nodeBody() fyne.CanvasObject {
 	if s.node == nil { // built once, so that a reload keeps the typed address
 		steps, computers := xwidget.VBox(look.Space16), xwidget.VBox(look.Space8)
-		if data, ok := s.data.(optional.AlwaysOn); ok {
-			steps.Add(xwidget.NewTitledCard("1. Send a note to your IT team", s.noteStep(data)))
-			steps.Add(xwidget.NewTitledCard("2. Enter their reply", s.addressStep(data)))
-		}
+		steps.Add(xwidget.NewTitledCard("1. Send a note to your IT team", s.noteStep()))
+		steps.Add(xwidget.NewTitledCard("2. Enter their reply", s.addressStep()))
 		steps.Add(xwidget.NewTitledCard("3. Start using the computer", computers))
 		s.node = &nodeSteps{xwidget.NewScroll(steps), computers}
 	}
@@ -55,18 +52,18 @@ func (s *screen) nodeBody() fyne.CanvasObject {
 	return s.node.page
 }
 
-func (s *screen) noteStep(data optional.AlwaysOn) fyne.CanvasObject {
+func (s *screen) noteStep() fyne.CanvasObject {
 	said := xwidget.NewText(xwidget.Body, "The note is one file with instructions and an invitation for the computer. "+recordsWarning)
 	say := func(words string) {
 		said.SetContent(words)
 		s.body.Refresh()
 	}
 	return xwidget.VBox(look.Space16, said, xwidget.Row(0, xwidget.NewButton(xwidget.Primary, "Save the note for IT", func() {
-		s.desk.Save("Save the note for IT", noteName, func(path string) { s.saveNote(data, path, say) })
+		s.desk.Save("Save the note for IT", noteName, func(path string) { s.saveNote(path, say) })
 	})))
 }
 
-func (s *screen) saveNote(data optional.AlwaysOn, path string, say func(string)) {
+func (s *screen) saveNote(path string, say func(string)) {
 	me, until := s.desk.Me(), marketplace.InstantOf(s.desk.Now().AddDate(0, 0, noteValidDays))
 	invite := marketplace.InvitePerson{Name: marketplace.AlwaysOnName, Org: me.Org, Roles: marketplace.RoleVolunteer, Until: until}
 	for _, member := range s.all.alwaysOn {
@@ -75,7 +72,7 @@ func (s *screen) saveNote(data optional.AlwaysOn, path string, say func(string))
 		}
 	}
 	s.saveFile("Saving the note", say, func(ctx context.Context, progress func(done, total int)) (string, error) {
-		words, noWords := data.Words(ctx, me.Org)
+		words, noWords := s.data.Words(ctx, me.Org)
 		at, err := s.data.Reachable(ctx)
 		if err = cmp.Or(noWords, err); err != nil {
 			return "", err
@@ -100,7 +97,7 @@ func mailboxIn(words marketplace.Words, org string) string {
 	return "TEAM-MAILBOX"
 }
 
-func (s *screen) addressStep(data optional.AlwaysOn) fyne.CanvasObject {
+func (s *screen) addressStep() fyne.CanvasObject {
 	address := textField("", marketplace.MaxName)
 	field := xwidget.NewField("Address of the computer", "Copy this from your IT team’s reply. "+
 		"Colleagues who have already joined may need to add it on their Sharing page.", address)
@@ -111,7 +108,7 @@ func (s *screen) addressStep(data optional.AlwaysOn) fyne.CanvasObject {
 			return
 		}
 		ui.Load(s.desk.Work(), &s.connecting, func(ctx context.Context) (struct{}, error) {
-			return struct{}{}, data.AddAddress(ctx, typed)
+			return struct{}{}, s.data.AddAddress(ctx, typed)
 		}, func(_ struct{}, err error) {
 			if err != nil {
 				field.SetError(marketplace.Sentence(err))

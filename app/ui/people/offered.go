@@ -12,14 +12,6 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// offeredData is what Data must also be for the Approvals tab to show what someone offers.
-type offeredData interface {
-	Rooms(ctx context.Context, f marketplace.RoomFilter) ([]marketplace.RoomRow, error)
-	Offers(ctx context.Context, f marketplace.OfferFilter) ([]marketplace.OfferRow, error)
-}
-
-var _ offeredData = marketplace.Queries(nil)
-
 // offered is a member's rooms and help.
 type offered struct {
 	rooms []marketplace.RoomDetail
@@ -27,11 +19,7 @@ type offered struct {
 }
 
 func (s *screen) readOffered(ctx context.Context, person marketplace.ID, org string) (o offered, _ error) {
-	data, ok := s.data.(offeredData)
-	if !ok {
-		return o, nil
-	}
-	rooms, err := data.Rooms(ctx, marketplace.RoomFilter{HostOrg: org})
+	rooms, err := s.data.Rooms(ctx, marketplace.RoomFilter{HostOrg: org})
 	if err != nil {
 		return o, err
 	}
@@ -39,13 +27,13 @@ func (s *screen) readOffered(ctx context.Context, person marketplace.ID, org str
 		if r.Host != person && r.Owner != person || r.State == marketplace.RoomRetired {
 			continue
 		}
-		room, err := s.source.RoomDetail(ctx, r.Room)
+		room, err := s.data.RoomDetail(ctx, r.Room)
 		if err != nil {
 			return o, err
 		}
 		o.rooms = append(o.rooms, room)
 	}
-	help, err := data.Offers(ctx, marketplace.OfferFilter{Volunteer: person})
+	help, err := s.data.Offers(ctx, marketplace.OfferFilter{Volunteer: person})
 	o.help = slices.DeleteFunc(help, func(r marketplace.OfferRow) bool { return r.State == marketplace.OfferClosed })
 	return o, err
 }

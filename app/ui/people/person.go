@@ -12,7 +12,7 @@ import (
 
 // activate opens the page of a host or volunteer, or anyone else's sheet.
 func (m *members) activate(i int) {
-	if _, ok := m.s.data.(hostpage.Source); ok && i >= 0 && i < len(m.rows) && hostpage.Has(&m.rows[i], m.s.desk.Me().Roles) {
+	if i >= 0 && i < len(m.rows) && hostpage.Has(&m.rows[i], m.s.desk.Me().Roles) {
 		m.s.desk.Go(ui.ToID(ui.PagePeople, m.rows[i].Person.ID))
 		return
 	}

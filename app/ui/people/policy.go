@@ -39,7 +39,7 @@ func (s *screen) changePolicy() {
 	count := func() {
 		p := chosen()
 		ui.Load(s.desk.Work(), &counting, func(ctx context.Context) (int, error) {
-			return safety.Read(ctx, s.source, safety.UnapprovedUnder, p)
+			return safety.Read(ctx, s.data, safety.UnapprovedUnder, p)
 		}, func(n int, err error) {
 			if err != nil {
 				effect.Set(xwidget.BannerError, "", marketplace.Sentence(err))

@@ -13,13 +13,6 @@ import (
 	"settle.example/settle/marketplace/safety"
 )
 
-// SafetyData is what Data must also be for the Approvals, Incidents and Stopped placements tabs.
-type SafetyData interface {
-	safety.Source
-	Arrivals(ctx context.Context, f marketplace.ArrivalFilter) ([]marketplace.ArrivalRow, error)
-	RoomDetail(ctx context.Context, id marketplace.ID) (marketplace.RoomDetail, error)
-}
-
 // safetyData is what one of those tabs shows.
 type safetyData struct {
 	view  string // the tab that it was read for
@@ -43,7 +36,7 @@ func isSafetyView(view string) bool {
 
 // safeguards reports whether the user has the safety tabs.
 func (s *screen) safeguards() bool {
-	return s.source != nil && s.desk.Me().Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator)
+	return s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
 }
 
 // loadSafety reads the tab that is shown, and no other.
@@ -53,10 +46,10 @@ func (s *screen) loadSafety() {
 		return
 	}
 	ui.Load(s.desk.Work(), &s.latestSafety, func(ctx context.Context) (safetyData, error) {
-		got, err := safety.Read(ctx, s.source, readSafety, view)
+		got, err := safety.Read(ctx, s.data, readSafety, view)
 		for _, news := range got.attention.Stops {
 			for _, id := range news.Live {
-				room, roomErr := s.source.RoomDetail(ctx, id)
+				room, roomErr := s.data.RoomDetail(ctx, id)
 				got.roomTitles[id], err = room.Title, errors.Join(err, roomErr)
 			}
 		}

@@ -82,7 +82,7 @@ func (m *members) copyEmails() {
 	desk := m.s.desk
 	addresses, leftOut := recipients(m.rows, m.s.all.contacts)
 	deskwork.Long(desk, "Copying email addresses", func(ctx context.Context, _ func(int, int)) error {
-		return ui.RecordExport(ctx, desk, accesslog.Of(accesslog.EmailAddresses, len(addresses)))
+		return desk.RecordExport(ctx, accesslog.Of(accesslog.EmailAddresses, len(addresses)))
 	}, func() {
 		title, content := "There are no email addresses to copy", xwidget.VBox(look.Space16)
 		if len(addresses) > 0 {

@@ -13,7 +13,6 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
-	"settle.example/settle/internal/feature/hostpage"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/written"
 )
@@ -73,7 +72,6 @@ type screen struct {
 	loading  bool // all is being read
 	outdated bool // and may have changed since that began
 
-	source SafetyData // nil if data is not one
 	safety safetyData
 
 	latest, kept, reachable, inviting, connecting, latestSafety, opening ui.Latest
@@ -105,15 +103,14 @@ var (
 // New makes the page for a route. Its route parameters are view, text, role, show and person. With an ID, it is the page
 // of one host or volunteer.
 func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
-	if source, ok := data.(hostpage.Source); ok && !r.ID.IsZero() {
-		return &hostScreen{desk: desk, data: data, source: source, person: r.ID}
+	if !r.ID.IsZero() {
+		return &hostScreen{desk: desk, data: data, person: r.ID}
 	}
 	return newScreen(desk, data, r)
 }
 
 func newScreen(desk ui.Desk, data Data, r ui.Route) *screen {
 	s := &screen{desk: desk, data: data, route: r, view: r.Get("view")}
-	s.source, _ = data.(SafetyData)
 	if !s.mayView(s.view) {
 		s.view = viewPeople
 	}
@@ -122,7 +119,7 @@ func newScreen(desk ui.Desk, data Data, r ui.Route) *screen {
 
 func (s *screen) mayView(view string) bool {
 	return view == viewPeople || view == viewOrgs || view == viewSites || (view == viewInvited || view == viewNode) && s.manages() ||
-		isSafetyView(view) && s.safeguards() || view == viewLog && s.manages() && s.source != nil
+		isSafetyView(view) && s.safeguards() || view == viewLog && s.manages()
 }
 
 // Content builds the page and begins to load it.
@@ -187,7 +184,7 @@ func (s *screen) load() {
 		got.members = slices.DeleteFunc(slices.Clone(got.members), func(m marketplace.MemberRow) bool {
 			return m.AlwaysOn || m.Name == "" && m.Person.Roles == 0 && len(m.Devices) == 0
 		})
-		if got.contacts, err = s.contacts(ctx); err != nil {
+		if got.contacts, err = s.data.Contacts(ctx); err != nil {
 			return got, err
 		}
 		if got.orgs.Recorded, err = s.data.Organisations(ctx); err != nil {

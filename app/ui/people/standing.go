@@ -29,7 +29,7 @@ type standing struct {
 // withStanding loads a member's standing and passes it to show.
 func (s *screen) withStanding(person marketplace.ID, show func(standing)) {
 	deskwork.Load(s.desk, &s.opening, func(ctx context.Context) (standing, error) {
-		return safety.ReadAll(ctx, s.source, func(v marketplace.View) (standing, error) {
+		return safety.ReadAll(ctx, s.data, func(v marketplace.View) (standing, error) {
 			approval, approvalErr := safety.ApprovalOf(v, person)
 			homes, homesErr := safety.HomesOf(v, person)
 			stops, stopsErr := safety.Stops(v)
@@ -77,7 +77,7 @@ func (s *screen) standingParts(person marketplace.ID, name string, p standing, d
 	case p.stop == nil:
 		d.add(acts, xwidget.Secondary, "Stop placements", func() { safetyforms.Stop(s.desk, person, name, nil) })
 	case p.stop.MayResume:
-		d.add(acts, xwidget.Secondary, "Resume placements", func() { askResume(s.desk, s.source, person, name) })
+		d.add(acts, xwidget.Secondary, "Resume placements", func() { askResume(s.desk, s.data, person, name) })
 	}
 	if d.hasMore {
 		return parts
@@ -110,7 +110,7 @@ func (s *screen) checksPart(p standing, d *drawer) fyne.CanvasObject {
 		label, email.Draft = "Email their approval", thanks.Approved
 	}
 	if a.State != safety.Expired {
-		d.addRare(acts, xwidget.Secondary, label, func() { goodnews.Show(s.desk, s.source, email) })
+		d.addRare(acts, xwidget.Secondary, label, func() { goodnews.Show(s.desk, s.data, email) })
 	}
 	part.Add(acts)
 	return part

@@ -22,10 +22,6 @@ const (
 	listWorkers = "msw"
 )
 
-type nameSource interface {
-	Arrivals(context.Context, marketplace.ArrivalFilter) ([]marketplace.ArrivalRow, error)
-}
-
 // peopleList is the page of the people behind one figure.
 type peopleList struct {
 	desk   ui.Desk
@@ -109,8 +105,7 @@ func (l *peopleList) choice(question, key string) *xwidget.Select {
 func (l *peopleList) Reload(marketplace.Change) {
 	now, route, roles := l.desk.Now(), l.route, l.desk.Me().Roles
 	ui.Load(l.desk.Work(), &l.latest, func(ctx context.Context) (n named, err error) {
-		src, ok := l.data.(nameSource)
-		if !ok || !visibility.Figures.OpenTo(roles) {
+		if !visibility.Figures.OpenTo(roles) {
 			return n, visibility.Figures.Refusal()
 		}
 		if n.progress, err = assess.Read(ctx, l.data, now); err != nil {
@@ -123,7 +118,7 @@ func (l *peopleList) Reload(marketplace.Change) {
 		if route.Get("who") != listWorkers {
 			filter.From, filter.To = n.cover.Landed.From, n.cover.Landed.To
 		}
-		rows, err := src.Arrivals(ctx, filter)
+		rows, err := l.data.Arrivals(ctx, filter)
 		n.names = map[marketplace.ID]string{}
 		for i := range rows {
 			n.names[rows[i].Arrival] = cmp.Or(rows[i].Name, "Name not available")

@@ -14,6 +14,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/support"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assess"
 )
@@ -21,6 +22,8 @@ import (
 // Data is what the page reads.
 type Data interface {
 	assess.Source
+	guarantees.Source
+	support.Source
 	Members(ctx context.Context) ([]marketplace.MemberRow, error)
 }
 
@@ -133,8 +136,8 @@ func (s *screen) load() {
 		if l.org, err = l.progress.OrgOrOwn(l.org); err != nil {
 			return l, err
 		}
-		if src, ok := s.data.(guarantees.Source); ok && s.view == viewGuarantees {
-			l.guarantees, err = guarantees.Read(ctx, src)
+		if s.view == viewGuarantees {
+			l.guarantees, err = guarantees.Read(ctx, s.data)
 			return l, err
 		}
 		if s.view == viewCover {

@@ -37,14 +37,13 @@ func readArrived(ctx context.Context, data Data, p *assess.Progress, r ui.Route)
 	} else {
 		a.cover, err = p.CoverOf(ctx, period.Days(periodOf(r), p.Today))
 	}
-	src, ok := data.(support.Source)
-	if !ok || err != nil {
+	if err != nil {
 		return a, err
 	}
-	if a.wishes, err = src.Arrived(ctx, support.Filter{Landed: a.cover.Landed, Detail: support.Wishes}); err != nil {
+	if a.wishes, err = data.Arrived(ctx, support.Filter{Landed: a.cover.Landed, Detail: support.Wishes}); err != nil {
 		return a, err
 	}
-	a.own, err = src.Arrived(ctx, support.Filter{Landed: marketplace.Range{To: p.Today + 1}, Detail: support.Registration})
+	a.own, err = data.Arrived(ctx, support.Filter{Landed: marketplace.Range{To: p.Today + 1}, Detail: support.Registration})
 	return a, err
 }
 

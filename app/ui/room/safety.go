@@ -19,13 +19,12 @@ import (
 const answersShown = 3
 
 func (s *screen) loadAnswers() {
-	src, ok := s.data.(safety.Source)
-	if !ok || !s.mayAsk() {
+	if !s.mayAsk() {
 		return
 	}
 	room := s.route.ID
 	read := func(ctx context.Context) ([]safety.GivenAnswers, error) {
-		return safety.Read(ctx, src, safety.GuestsSaid, room)
+		return safety.Read(ctx, s.data, safety.GuestsSaid, room)
 	}
 	ui.Load(s.desk.Work(), &s.answers, read, func(said []safety.GivenAnswers, err error) {
 		if err != nil || slices.Equal(said, s.said) { // loading the room reports an error

@@ -20,10 +20,7 @@ import (
 
 // Data is what the page reads.
 type Data interface {
-	RoomDetail(ctx context.Context, id marketplace.ID) (marketplace.RoomDetail, error)
-	Arrivals(ctx context.Context, f marketplace.ArrivalFilter) ([]marketplace.ArrivalRow, error)
-	ArrivalDetail(ctx context.Context, id marketplace.ID) (marketplace.ArrivalDetail, error)
-	BookingDetail(ctx context.Context, id marketplace.ID) (marketplace.BookingDetail, error)
+	bookcall.Data
 	Photo(ctx context.Context, id marketplace.BlobID) ([]byte, error)
 }
 

@@ -29,16 +29,12 @@ func (s *screen) readSent(ctx context.Context, id marketplace.ID) (b sentRequest
 	if b.BookingDetail, err = s.data.BookingDetail(ctx, id); err != nil {
 		return b, err
 	}
-	if source, ok := s.data.(payment.Source); ok {
-		pay, err := payment.Read(ctx, source, &b.BookingDetail)
-		if err != nil {
-			return b, err
-		}
-		b.pays = strings.Join(pay.ForReader(true), " ")
+	pay, err := payment.Read(ctx, s.data, &b.BookingDetail)
+	if err != nil {
+		return b, err
 	}
-	if source, ok := s.data.(notice.Source); ok {
-		b.notices, err = source.Notices(ctx, id)
-	}
+	b.pays = strings.Join(pay.ForReader(true), " ")
+	b.notices, err = s.data.Notices(ctx, id)
 	return b, err
 }
 

@@ -1,7 +1,6 @@
 package safetyforms
 
 import (
-	"context"
 	"strings"
 
 	"fyne.io/fyne/v2"
@@ -13,15 +12,6 @@ import (
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
 )
-
-// Read runs a query on a screen's data. The answer is zero if the data is not a [safety.Source], which the released
-// interfaces of screens cannot require.
-func Read[A any](ctx context.Context, data any, query func(marketplace.View) (A, error)) (answer A, err error) {
-	if src, ok := data.(safety.Source); ok {
-		return safety.ReadAll(ctx, src, query)
-	}
-	return answer, nil
-}
 
 // StoppedBookings returns the open bookings whose rooms the user knows to be stopped.
 func StoppedBookings(v marketplace.View) (map[marketplace.ID]bool, error) {

@@ -13,7 +13,7 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// Desktop is a [Machine] that can start Settle at log-on and keeps a log. Its methods are called in the background.
+// Desktop starts Settle at log-on, and keeps a log. Its methods are called in the background.
 type Desktop interface {
 	StartsAtLogOn() (on, hasTray bool)
 	SetStartAtLogOn(on bool) error
@@ -21,7 +21,7 @@ type Desktop interface {
 }
 
 // logOn builds the card for the tray and starting at log-on.
-func (s *screen) logOn(d Desktop) fyne.CanvasObject {
+func (s *screen) logOn() fyne.CanvasObject {
 	type state struct{ on, hasTray bool }
 	note := xwidget.NewText(xwidget.Muted, "")
 	var box *xwidget.CheckBox
@@ -29,7 +29,7 @@ func (s *screen) logOn(d Desktop) fyne.CanvasObject {
 	show := func(change func() error) {
 		ui.Load(s.desk.Work(), &latest, func(context.Context) (now state, err error) {
 			err = change()
-			now.on, now.hasTray = d.StartsAtLogOn()
+			now.on, now.hasTray = s.machine.StartsAtLogOn()
 			return now, err
 		}, func(now state, err error) {
 			if err != nil {
@@ -46,17 +46,19 @@ func (s *screen) logOn(d Desktop) fyne.CanvasObject {
 		})
 	}
 	box = xwidget.NewCheckBox("Start Settle when I log on", func(on bool) {
-		show(func() error { return d.SetStartAtLogOn(on) })
+		show(func() error { return s.machine.SetStartAtLogOn(on) })
 	})
 	show(func() error { return nil })
 	return xwidget.NewTitledCard("Notifications", xwidget.VBox(look.Space16, box, note))
 }
 
 // problems builds the card for the log.
-func (s *screen) problems(d Desktop) fyne.CanvasObject {
+func (s *screen) problems() fyne.CanvasObject {
 	save := func() {
 		file := deskwork.File{Title: "Save the log", Name: "settle-log-" + marketplace.DateOf(s.desk.Now()).String() + ".txt", What: "The log"}
-		file.Save(s.desk, func(ctx context.Context, path string) error { return ui.WriteWhole(ctx, path, file.What, d.WriteLog) })
+		file.Save(s.desk, func(ctx context.Context, path string) error {
+			return ui.WriteWhole(ctx, path, file.What, s.machine.WriteLog)
+		})
 	}
 	return xwidget.NewTitledCard("If something goes wrong", xwidget.VBox(look.Space16,
 		xwidget.NewText(xwidget.Body, "Save the log and send it to your coordinator or IT team. "+

@@ -15,8 +15,7 @@ import (
 
 // records returns the card for exporting the scheme's records, or nil if that is not the user's job.
 func (s *screen) records() fyne.CanvasObject {
-	store, ok := s.data.(records.Store)
-	if me := s.desk.Me(); !ok || me.Removed || !me.Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
+	if me := s.desk.Me(); me.Removed || !me.Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
 		return nil
 	}
 	const title = "Export all records"
@@ -25,7 +24,7 @@ func (s *screen) records() fyne.CanvasObject {
 		var saved records.Saved
 		o := records.Options{All: true, Today: marketplace.DateOf(s.desk.Now()), Reference: s.desk.Reference()}
 		deskwork.Long(s.desk, "Exporting the records", func(ctx context.Context, _ func(int, int)) (err error) {
-			saved, err = records.Save(ctx, store, folder, o)
+			saved, err = records.Save(ctx, s.data, folder, o)
 			return err
 		}, func() {
 			notes.RemoveAll()

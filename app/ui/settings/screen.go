@@ -4,12 +4,12 @@ import (
 	"context"
 	"fmt"
 	"path/filepath"
-	"slices"
 	"strings"
 
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/internal/deskwork"
+	"settle.example/settle/app/internal/records"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -22,6 +22,7 @@ import (
 // Machine is what the page asks of this computer.
 type Machine interface {
 	Backups
+	Desktop
 	RecoveryFile
 	// Folder returns where the data is.
 	Folder() string
@@ -50,7 +51,8 @@ type State struct {
 
 // Data is what the page reads of the marketplace.
 type Data interface {
-	Audit(ctx context.Context) ([]marketplace.AuditRow, error)
+	held.MemberSource
+	records.Store
 }
 
 type screen struct {
@@ -86,24 +88,22 @@ func (s *screen) Content() fyne.CanvasObject {
 	header := xwidget.NewPageHeader("This computer", "Your data, backups, notifications and appearance", backup)
 	s.warning = xwidget.VBox(0)
 	s.warning.Hide()
-	content := xwidget.VBox(look.PageGap, s.warning,
-		xwidget.Columns(2, 420, look.PageGap, s.where(), s.check()),
-		xwidget.Columns(2, 420, look.PageGap, s.key(), s.about()))
-	if d, ok := s.machine.(Desktop); ok {
-		content.Objects = slices.Insert(content.Objects, 2, fyne.CanvasObject(xwidget.Columns(2, 420, look.PageGap, s.logOn(d), s.problems(d))))
-	}
-	if src, ok := s.data.(held.MemberSource); ok && !s.desk.Me().Removed {
-		content.Objects = slices.Insert(content.Objects, 2, s.personal(src))
-	}
-	if card := s.records(); card != nil {
-		content.Objects = slices.Insert(content.Objects, 2, card)
-	}
-	if !s.desk.Me().Removed {
+	// The appearance comes first, for those who cannot read the rest yet.
+	content := xwidget.VBox(look.PageGap, s.warning, ui.AppearanceCard(s.desk))
+	isMember := !s.desk.Me().Removed
+	if isMember {
 		s.backups = &backupCard{desk: s.desk, machine: s.machine}
-		content.Objects = slices.Insert(content.Objects, 1, s.backups.content("Automatic backups"))
+		content.Add(s.backups.content("Automatic backups"))
 	}
-	// First, for those who cannot read the rest yet.
-	content.Objects = slices.Insert(content.Objects, 1, ui.AppearanceCard(s.desk))
+	content.Add(xwidget.Columns(2, 420, look.PageGap, s.where(), s.check()))
+	if card := s.records(); card != nil {
+		content.Add(card)
+	}
+	if isMember {
+		content.Add(s.personal())
+	}
+	content.Add(xwidget.Columns(2, 420, look.PageGap, s.logOn(), s.problems()))
+	content.Add(xwidget.Columns(2, 420, look.PageGap, s.key(), s.about()))
 	s.load()
 	return xwidget.NewPage(header, content)
 }

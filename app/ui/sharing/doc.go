@@ -5,6 +5,7 @@ import (
 	"context"
 	"time"
 
+	"settle.example/settle/app/internal/folderform"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/marketplace"
@@ -30,6 +31,7 @@ type Network interface {
 
 // Data is what the page reads of the marketplace.
 type Data interface {
+	folderform.Source
 	Audit(ctx context.Context) ([]marketplace.AuditRow, error)
 	Bookings(ctx context.Context, f marketplace.BookingFilter) ([]marketplace.BookingRow, error)
 }

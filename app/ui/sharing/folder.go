@@ -14,7 +14,6 @@ import (
 // folderCard shows and changes the shared folder.
 type folderCard struct {
 	s      *screen
-	source folderform.Source // nil if the data has none
 	body   *fyne.Container
 	latest ui.Latest
 	shown  *folderform.State
@@ -22,19 +21,11 @@ type folderCard struct {
 
 func (c *folderCard) content(s *screen) fyne.CanvasObject {
 	c.s, c.body, c.shown = s, xwidget.VBox(look.Space16), nil
-	c.source, _ = s.data.(folderform.Source)
-	card := xwidget.NewTitledCard("Shared folder", c.body)
-	if c.source == nil {
-		card.Hide()
-	}
-	return card
+	return xwidget.NewTitledCard("Shared folder", c.body)
 }
 
 func (c *folderCard) load() {
-	if c.source == nil {
-		return
-	}
-	ui.Load(c.s.desk.Work(), &c.latest, c.source.SharedFolder, func(now folderform.State, err error) {
+	ui.Load(c.s.desk.Work(), &c.latest, c.s.data.SharedFolder, func(now folderform.State, err error) {
 		switch {
 		case err != nil:
 			c.shown, c.body.Objects = nil, []fyne.CanvasObject{ui.Failure(err, c.load)}
@@ -52,7 +43,7 @@ func (c *folderCard) load() {
 
 func (c *folderCard) parts(now folderform.State) []fyne.CanvasObject {
 	choose := func(label string) fyne.CanvasObject {
-		return xwidget.NewButton(xwidget.Secondary, label, func() { folderform.Open(c.s.desk, c.source, c.s.load) })
+		return xwidget.NewButton(xwidget.Secondary, label, func() { folderform.Open(c.s.desk, c.s.data, c.s.load) })
 	}
 	switch {
 	case now.Path != "":
@@ -84,7 +75,7 @@ func (c *folderCard) stop() {
 		Body: "You will only share changes over a network connection or with transfer files. Nothing will be deleted.",
 	}, func() {
 		desk.Long("Leaving the shared folder", func(ctx context.Context, _ func(int, int)) error {
-			return c.source.StopFolder(ctx)
+			return c.s.data.StopFolder(ctx)
 		}, func(err error) {
 			if err != nil {
 				desk.Fail(err)

@@ -16,13 +16,8 @@ func WelcomeTabs(desk ui.Desk, current string) fyne.CanvasObject {
 		view(ui.PageMatch, "cohort", "Match a cohort"),
 		view(ui.PageMatch, "colleagues", "Colleagues"),
 	}
-	if user, ok := desk.(offerer); current == "mine" || ok && user.OffersHelp() {
+	if current == "mine" || desk.OffersHelp() {
 		tabs = append(tabs, view(ui.PageWelcome, "mine", "My volunteering"))
 	}
 	return tabRow(desk, current, tabs)
 }
-
-// offerer is a Desk that knows whether its user has offered help.
-type offerer interface{ OffersHelp() bool }
-
-var _ offerer = (*ui.Shell)(nil)

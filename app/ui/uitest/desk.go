@@ -30,6 +30,7 @@ type Desk struct {
 	Do      func(marketplace.Command) (marketplace.Receipt, error) // what Act and Try answer; nil accepts all
 	Pick    string                                                 // what Open and Save choose; "" is nothing
 	SayYes  bool                                                   // whether Ask is answered with the verb
+	Offers  bool                                                   // whether the user has offered help
 	Routes  []ui.Route
 	Noted   []ui.Route
 	Backs   int
@@ -202,6 +203,9 @@ func (d *Desk) Save(_, name string, chosen func(string)) {
 // Setting and SetSetting keep preferences in Prefs.
 func (d *Desk) Setting(key string) string    { return d.Prefs[key] }
 func (d *Desk) SetSetting(key, value string) { d.Prefs[key] = value }
+
+// OffersHelp implements [ui.Desk].
+func (d *Desk) OffersHelp() bool { return d.Offers }
 
 // Sharing implements [ui.Desk].
 func (d *Desk) Sharing() ui.Sharing { return d.Status }

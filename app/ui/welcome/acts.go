@@ -12,7 +12,6 @@ import (
 	"settle.example/settle/internal/feature/thanks"
 	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/safety"
 )
 
 var contactLabels = [...]string{
@@ -129,9 +128,9 @@ func (s *screen) supportButtons(p marketplace.PairingRow) (row buttonRow) {
 func (s *screen) leadButtons(g group) (row buttonRow) {
 	p := g[0]
 	row = s.coverButton(p)
-	if src, ok := s.data.(safety.Source); ok && thanks.Helped(p.State) && isLead(s.desk.Me()) && !isOwn(s.desk.Me(), p) {
+	if thanks.Helped(p.State) && isLead(s.desk.Me()) && !isOwn(s.desk.Me(), p) {
 		row.add(xwidget.Primary, "Thank the volunteer", standing.Thank(s.desk, func(ctx context.Context) (thanks.Email, error) {
-			return thanks.Volunteer(ctx, src, p.Pairing)
+			return thanks.Volunteer(ctx, s.data, p.Pairing)
 		}))
 	}
 	switch {

@@ -9,7 +9,6 @@ import (
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/coming"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/safety"
 )
@@ -58,12 +57,11 @@ func readPage(ctx context.Context, data Data, me marketplace.Me, r ui.Route) (go
 
 // readLeads names the lead of the user's one-off help as Home does, with their number.
 func (d *pageData) readLeads(ctx context.Context, data Data) error {
-	source, ok := data.(coming.Source)
 	for i, p := range d.pairings {
-		if !ok || !p.Kind.OneOff() {
+		if !p.Kind.OneOff() {
 			continue
 		}
-		plan, err := source.Plan(ctx, p.Pairing)
+		plan, err := data.Plan(ctx, p.Pairing)
 		if err != nil && marketplace.CodeOf(err) != marketplace.NotFound { // it may have just ended
 			return err
 		}
@@ -118,14 +116,11 @@ func (d *pageData) readVolunteer(ctx context.Context, data Data, whose marketpla
 		d.name = o.Volunteer
 		d.pairings = append(d.pairings, slices.DeleteFunc(rows, func(p marketplace.PairingRow) bool { return !p.MayAnswer })...)
 	}
-	if source, ok := data.(match.Source); ok {
-		workload, err := match.Read(ctx, source, match.WorkloadOf, d.volunteer)
-		if err != nil {
-			return err
-		}
-		d.workload, d.name = &workload, workload.Name
-		d.rooms, err = match.Read(ctx, source, match.RoomsOf, d.volunteer)
+	workload, err := match.Read(ctx, data, match.WorkloadOf, d.volunteer)
+	if err != nil {
 		return err
 	}
-	return nil
+	d.workload, d.name = &workload, workload.Name
+	d.rooms, err = match.Read(ctx, data, match.RoomsOf, d.volunteer)
+	return err
 }

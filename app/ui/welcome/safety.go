@@ -18,13 +18,13 @@ func readWithSafety(ctx context.Context, data Data, me marketplace.Me, r ui.Rout
 	if d, err = readPage(ctx, data, me, r); err != nil {
 		return d, err
 	}
-	if d.incidents, err = safetyforms.Read(ctx, data, safety.Incidents); err != nil {
+	if d.incidents, err = safety.ReadAll(ctx, data, safety.Incidents); err != nil {
 		return d, err
 	}
-	if d.warnings, err = safetyforms.Read(ctx, data, d.readWarnings); err != nil {
+	if d.warnings, err = safety.ReadAll(ctx, data, d.readWarnings); err != nil {
 		return d, err
 	}
-	d.approval, err = safetyforms.Read(ctx, data, safety.OwnHelpApproval)
+	d.approval, err = safety.ReadAll(ctx, data, safety.OwnHelpApproval)
 	return d, err
 }
 
@@ -53,17 +53,16 @@ func (s *screen) incidentRows(g group) (rows []fyne.CanvasObject) {
 }
 
 func (s *screen) reportButton(g group) (row buttonRow) {
-	src, ok := s.data.(safety.Source)
-	if ok && (isOwn(s.desk.Me(), g[0]) || isLead(s.desk.Me())) {
-		row.add(xwidget.Quiet, "Report a problem", func() { s.report(src, g) })
+	if isOwn(s.desk.Me(), g[0]) || isLead(s.desk.Me()) {
+		row.add(xwidget.Quiet, "Report a problem", func() { s.report(g) })
 	}
 	return row
 }
 
 // report first asks who is involved, if several people share a car or an outing.
-func (s *screen) report(src safety.Source, g group) {
+func (s *screen) report(g group) {
 	open := func(p marketplace.PairingRow) {
-		safetyforms.Report(s.desk, src, safety.Report{Pairing: p.Pairing}, nil)
+		safetyforms.Report(s.desk, s.data, safety.Report{Pairing: p.Pairing}, nil)
 	}
 	if len(g) == 1 {
 		open(g[0])

@@ -12,10 +12,15 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/match"
 )
 
-// Data is what the page reads. If it is also a match.Source, the page shows a volunteer's limit and days away.
+// Data is what the page reads.
 type Data interface {
+	coming.Source
+	match.Source
+	ui.ContactSource
 	Offers(ctx context.Context, f marketplace.OfferFilter) ([]marketplace.OfferRow, error)
 	Pairings(ctx context.Context, f marketplace.PairingFilter) ([]marketplace.PairingRow, error)
 	ArrivalDetail(ctx context.Context, id marketplace.ID) (marketplace.ArrivalDetail, error)
@@ -111,8 +116,8 @@ func (s *screen) Content() fyne.CanvasObject {
 		action.Kind = xwidget.Secondary
 	}
 	actions := []fyne.CanvasObject{action}
-	if source, ok := s.data.(ui.ContactSource); ok && !isLead(s.desk.Me()) { // leads find theirs under People
-		actions = []fyne.CanvasObject{ui.OwnContactButton(s.desk, source), action}
+	if !isLead(s.desk.Me()) { // leads find theirs under People
+		actions = []fyne.CanvasObject{ui.OwnContactButton(s.desk, s.data), action}
 	}
 	s.header = xwidget.NewPageHeader(s.title(), "", actions...)
 	current := s.view

@@ -47,7 +47,7 @@ func TestLeavingTheDemoFreesTheDataFolderAndKeepsTheDemo(t *testing.T) {
 	_, err = os.Stat(notes)
 	expect.NoError(t, err, "other files stay")
 
-	expect.NoError(t, first.Demo(t.Context(), nil))
+	expect.NoError(t, first.DemoAs(t.Context(), marketplace.RoleCoordinator, nil))
 	first.Open()
 	d.untilItSays("Leave the demo")
 	expect.Equal(t, d.store.Device(), device)

@@ -34,8 +34,8 @@ func (f *firstRun) Found(ctx context.Context, given firstrun.Founding) error {
 	}
 	s, err := setup.Found(ctx, f.a.dir, f.a.reference, setup.Founding{
 		System: given.System, Person: given.Person, Org: given.Org, Roles: given.Roles, Rehearsal: given.Rehearsal,
-		Recovery: given.Recovery, Passphrase: given.Passphrase, Board: given.Board, OrgName: given.OrgName, Postcode: given.Postcode,
-		RequireApproval: given.RequireApproval, MailDomains: given.MailDomains,
+		Passphrase: given.Passphrase, Board: given.Board, OrgName: given.OrgName, Postcode: given.Postcode,
+		RequireApproval: given.RequireApproval,
 	}, f.options())
 	if err != nil {
 		return err

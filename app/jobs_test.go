@@ -3,6 +3,7 @@
 package app
 
 import (
+	"math"
 	"strings"
 	"testing"
 
@@ -199,7 +200,7 @@ func TestChangeShowsWhatItsSaveAgreesTo(t *testing.T) {
 		uitest.Wants(t, dialog, words...)
 		uitest.Lacks(t, dialog, "No change")
 		for _, scroll := range uitest.All[*xwidget.Scroll](dialog) {
-			scroll.ScrollToBottom()
+			scroll.ScrollToOffset(math.MaxInt16)
 			expect.Equal(t, scroll.Offset(), 0, words)
 		}
 	}

@@ -2,6 +2,7 @@ package app
 
 import (
 	"context"
+	"math"
 	"strings"
 	"testing"
 	"time"
@@ -225,7 +226,7 @@ func TestRaceWhatOthersChangeShowsAndMovesNothing(t *testing.T) {
 			scroll := uitest.Find(d.window.Content(), func(s *xwidget.Scroll) bool { return s.Position().X > 0 || s.Size().Width > 500 })
 			offset := float32(-1)
 			if scroll != nil {
-				scroll.ScrollToBottom()
+				scroll.ScrollToOffset(math.MaxInt16)
 				offset = scroll.Offset()
 			}
 			focused := d.window.Canvas().Focused()

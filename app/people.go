@@ -2,8 +2,6 @@ package app
 
 import (
 	"context"
-	"errors"
-	"io/fs"
 	"net"
 	"slices"
 	"time"
@@ -120,24 +118,10 @@ func (p peopleData) Invitation(ctx context.Context, c marketplace.InvitePerson, 
 			file := replication.InvitationFile{Note: note, Records: records || note != "", Progress: progress}
 			return file.Save(ctx, p.Store, path, i)
 		},
-		Code: code, Grouped: identity.GroupCode(code), Reaches: len(addresses),
-		Write: func(path string) error { return writeFailure(identity.WriteInvitation(path, i)) },
+		Grouped: identity.GroupCode(code),
 		Bundle: func(ctx context.Context, path string, progress func(done, total int)) (string, error) {
 			c, err := replication.Export(ctx, p.Store, path, replication.Exporting{For: &replication.Invitation{Invitation: i, Text: code}, Replace: true, Progress: progress})
 			return exportSummary(c, path), err
 		},
 	}, nil
-}
-
-// writeFailure explains a write error to the user.
-func writeFailure(err error) error {
-	switch {
-	case errors.Is(err, fs.ErrPermission):
-		return marketplace.Errorf(marketplace.Refused, "You do not have permission to save in that folder. Choose another folder.")
-	case errors.Is(err, fs.ErrExist):
-		return marketplace.Errorf(marketplace.Refused, "A file with that name already exists. Choose another name.")
-	case err != nil:
-		return marketplace.Errorf(marketplace.Refused, "The file could not be saved. The disk may be full. Choose another folder.")
-	}
-	return nil
 }

@@ -1,7 +1,6 @@
 package app
 
 import (
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -52,31 +51,21 @@ func TestAnInvitationKnowsWhereThisMachineIsReached(t *testing.T) {
 	}
 	i, err := p.Invitation(ctx, c, append(at, "other.invented.example:7946"))
 	expect.NoError(t, err)
-	expect.Equal(t, i.Reaches, 3)
-	expect.Equal(t, i.Grouped, identity.GroupCode(i.Code))
 	bundle := filepath.Join(t.TempDir(), "Grace.bundle")
 	if _, err := i.Bundle(ctx, bundle, nil); err != nil {
 		t.Fatal(err)
 	}
 	joinsFrom(t, bundle, i.Grouped)
 	path := filepath.Join(t.TempDir(), "Grace.txt")
-	if err := i.Write(path); err != nil {
+	if err := i.Save(ctx, path, "", nil); err != nil {
 		t.Fatal(err)
 	}
-	text, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatal(err)
-	}
-	read, err := identity.ParseInvitation(text)
+	read, err := replication.ReadInvitation(path)
 	self := oplog.DeviceID(store.Device())
 	if err != nil || len(read.Addresses) != 3 || read.Addresses[0].Device != node || read.Addresses[1].Device != self || read.Addresses[2].Device != self {
 		t.Errorf("it reaches %+v (%v)", read.Addresses, err)
 	}
-	for _, again := range []string{path, filepath.Join(t.TempDir(), "none", "Grace.txt")} {
-		if err := i.Write(again); marketplace.CodeOf(err) != marketplace.Refused {
-			t.Errorf("writing to %q is told as %v", again, err)
-		}
-	}
+	expect.Equal(t, i.Save(ctx, filepath.Join(t.TempDir(), "none", "Grace.txt"), "", nil) != nil, true, "the folder is missing")
 }
 
 // joinsFrom joins with a code that was typed, and takes part by a bundle alone.

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"settle.example/settle/app/setup"
+	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 )
@@ -95,11 +96,13 @@ func TestSearchFindsJobsInPeoplesOwnWords(t *testing.T) {
 			d.untilItSays("Directory")
 			d.shell.OpenPalette()
 			palette := d.shell.Window().Canvas().Overlays().Top().(*xwidget.CommandPalette)
+			search := uitest.All[*xwidget.TextField](palette)[0]
 			for title, phrases := range wanted {
 				for phrase := range strings.SplitSeq(phrases, "; ") {
-					palette.Search(phrase)
+					search.SetText(phrase)
+					search.OnChanged(phrase)
 					d.until("the search has ended", func() bool { return !d.work.Busy() })
-					if got := palette.Titles(); len(got) == 0 || got[0] != title {
+					if got := palette.AccessibilityLabel(); got != "Commands: "+title {
 						t.Errorf("%q finds %q, not %q", phrase, got, title)
 					}
 				}

@@ -63,9 +63,6 @@ func (r *Reference) Areas() []string {
 	return names
 }
 
-// AreaRents returns every year of every area, by area and then by date.
-func (r *Reference) AreaRents() []AreaRent { return slices.Clone(r.rents) }
-
 // AreaRent returns what is in force in the area on the day: the latest that
 // has begun. The name is matched without regard to case and punctuation.
 func (r *Reference) AreaRent(area string, day time.Time) (AreaRent, bool) {
@@ -118,7 +115,7 @@ func (r *Reference) OutsideEngland(postcode string) bool {
 }
 
 // readRents fills rents and areaRents.
-func (r *Reference) readRents(t *table, _ bool) {
+func (r *Reference) readRents(t *table) {
 	const most = 1_000_000 // £10,000 a week; more suggests a missing decimal point
 	seen := make(map[string]int, len(t.rows))
 	for _, x := range t.rows {
@@ -192,7 +189,7 @@ func (r row) checkEstimate(a AreaRent) {
 
 // readGuesses fills guesses. If the built-in table is used with another system's rents, it keeps only their
 // areas.
-func (r *Reference) readGuesses(t *table, custom bool) {
+func (r *Reference) readGuesses(t *table) {
 	r.guesses = make(map[string]AreaGuess, len(t.rows))
 	seen := make(map[string]int, len(t.rows))
 	for _, x := range t.rows {
@@ -212,9 +209,6 @@ func (r *Reference) readGuesses(t *table, custom bool) {
 		seen[outcode] = x.line
 		rents := r.areaRents[written.Fold(area)]
 		if len(rents) == 0 {
-			if custom && area != "" && len(r.rents) > 0 {
-				x.bad("area", "%q is not listed in %s. Add the area to that file or correct the name", clip(area), rentalAreasFile)
-			}
 			continue
 		}
 		r.guesses[outcode] = AreaGuess{Area: rents[0].Area, Basis: basis, Check: check, Second: x.optional("second_area")}

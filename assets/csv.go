@@ -11,13 +11,6 @@ import (
 	"unicode/utf8"
 )
 
-// Bounds of a reference file. A file beyond them is refused whole.
-const (
-	maxFileBytes = 16 << 20
-	maxRows      = 200_000
-	maxColumns   = 64
-)
-
 // table is a parsed reference file: its notes, its heading and its rows.
 type table struct {
 	file    string
@@ -35,41 +28,20 @@ func (t *table) has(column string) bool {
 // readTable reads a file of dir. If the file is unusable, it adds the reason to p and returns nil. Extra columns are
 // kept. A row of the wrong length is reported and skipped.
 func readTable(dir fs.FS, file string, required []string, p *Problems) *table {
-	f, err := dir.Open(file)
-	if err != nil {
-		p.add(file, 0, "", "The file cannot be opened. Check that you have permission to read it")
-		return nil
-	}
-	defer func() { _ = f.Close() }() // read to its end below
-	data, err := io.ReadAll(io.LimitReader(f, maxFileBytes+1))
-	switch {
-	case err != nil:
-		p.add(file, 0, "", "Only part of the file could be read. Copy the file again")
-		return nil
-	case len(data) > maxFileBytes:
-		p.add(file, 0, "", "The file is larger than 16 MiB. Remove the rows you do not need")
-		return nil
-	}
-	return parseTable(file, data, required, p)
-}
-
-// parseTable parses the bytes of a file; see readTable.
-func parseTable(file string, data []byte, required []string, p *Problems) *table {
-	data = bytes.TrimPrefix(data, []byte("\ufeff"))
-	if !utf8.Valid(data) {
-		p.add(file, badLine(data), "", "The file is not UTF-8 text. Save it from your spreadsheet as \"CSV UTF-8\"")
+	data, err := fs.ReadFile(dir, file)
+	if err != nil || !utf8.Valid(data) {
+		p.add(file, 0, "", "The file cannot be read as UTF-8 text")
 		return nil
 	}
 	t := &table{file: file}
 	skipped := 0
-	// A spreadsheet that saves the file again puts the notes in quotes.
-	for bytes.HasPrefix(data, []byte("#")) || bytes.HasPrefix(data, []byte("\"#")) {
+	for bytes.HasPrefix(data, []byte("#")) {
 		note, rest, _ := bytes.Cut(data, []byte("\n"))
 		t.notes = append(t.notes, strings.Trim(string(note), "#\", \r"))
 		data = rest
 		skipped++
 	}
-	t.rows = make([]row, 0, min(bytes.Count(data, []byte("\n")), maxRows))
+	t.rows = make([]row, 0, bytes.Count(data, []byte("\n")))
 	r := csv.NewReader(bytes.NewReader(data))
 	r.FieldsPerRecord = -1
 	heading, err := r.Read()
@@ -104,24 +76,12 @@ func parseTable(file string, data []byte, required []string, p *Problems) *table
 				"Put quotation marks around any text that contains a comma", len(cells), len(heading))
 			continue
 		}
-		if len(t.rows) == maxRows {
-			p.add(file, line, "", "The file has more than 200,000 rows. Remove the rows you do not need")
-			return t
-		}
 		t.rows = append(t.rows, row{table: t, problems: p, line: line, cells: cells})
 	}
 }
 
 // setHeading records each column's index and reports missing columns.
 func (t *table) setHeading(heading []string, line int, required []string, p *Problems) bool {
-	if len(heading) > maxColumns {
-		p.add(t.file, line, "", "The file has %d columns, but the limit is %d. Remove the columns you do not need", len(heading), maxColumns)
-		return false
-	}
-	if len(heading) == 1 && strings.ContainsAny(heading[0], ";\t") {
-		p.add(t.file, line, "", "The file uses semicolons or tabs between columns. Save it with commas instead")
-		return false
-	}
 	t.columns = make(map[string]int, len(heading))
 	ok := true
 	for i, h := range heading {
@@ -139,16 +99,4 @@ func (t *table) setHeading(heading []string, line int, required []string, p *Pro
 		}
 	}
 	return ok
-}
-
-// badLine returns the number of the first line that is not UTF-8.
-func badLine(data []byte) int {
-	line := 1
-	for l := range bytes.Lines(data) {
-		if !utf8.Valid(l) {
-			return line
-		}
-		line++
-	}
-	return 0
 }

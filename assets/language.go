@@ -72,7 +72,7 @@ func (r *Reference) FindLanguages(q string) []Language {
 }
 
 // readLanguages fills languages and languageAt.
-func (r *Reference) readLanguages(t *table, _ bool) {
+func (r *Reference) readLanguages(t *table) {
 	seen := make(map[string]int, len(t.rows))
 	for _, x := range t.rows {
 		l := Language{Code: strings.ToLower(x.code("code")), Name: x.text("name")}

@@ -31,11 +31,6 @@ type Successor struct {
 	Share float64 // of the population taken over, 0 to 1; 0 when not known
 }
 
-// OpenOn reports whether the organisation is open on the day.
-func (o Organisation) OpenOn(day time.Time) bool {
-	return !day.Before(o.From) && (o.Until.IsZero() || !day.After(o.Until))
-}
-
 // Organisations returns every organisation in the order of the file.
 func (r *Reference) Organisations() []Organisation { return slices.Clone(r.organisations) }
 
@@ -48,47 +43,11 @@ func (r *Reference) Organisation(code string) (Organisation, bool) {
 	return r.organisations[i], true
 }
 
-// Successors returns the organisations that represent code on a day: itself while it is open, otherwise its direct and
-// indirect successors with their shares. An unknown code represents itself. The result is empty if the organisation
-// ended without successors.
-func (r *Reference) Successors(code string, day time.Time) []Successor {
-	now := []Successor{{Code: strings.ToUpper(strings.TrimSpace(code)), Share: 1}}
-	for range maxSuccession {
-		var next []Successor
-		moved := false
-		for _, s := range now {
-			o, ok := r.Organisation(s.Code)
-			if !ok || o.Until.IsZero() || !day.After(o.Until) {
-				next = addShare(next, s)
-				continue
-			}
-			moved = true
-			for _, heir := range o.Successors {
-				next = addShare(next, Successor{Code: heir.Code, Share: s.Share * heir.Share})
-			}
-		}
-		now = next
-		if !moved {
-			break
-		}
-	}
-	return now
-}
-
-// addShare adds s to the list, or its share to the entry of the same code.
-func addShare(list []Successor, s Successor) []Successor {
-	if i := slices.IndexFunc(list, func(x Successor) bool { return x.Code == s.Code }); i >= 0 {
-		list[i].Share += s.Share
-		return list
-	}
-	return append(list, s)
-}
-
 // maxSuccession bounds how many successions in a row are followed.
 const maxSuccession = 16
 
 // readOrganisations fills organisations and organisationAt.
-func (r *Reference) readOrganisations(t *table, _ bool) {
+func (r *Reference) readOrganisations(t *table) {
 	r.organisationAt = make(map[string]int, len(t.rows))
 	lines := make([]row, 0, len(t.rows))
 	for _, x := range t.rows {

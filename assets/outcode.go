@@ -79,7 +79,7 @@ func postcodeArea(s string) string {
 }
 
 // readOutcodes fills outcodes and outcodeAt.
-func (r *Reference) readOutcodes(t *table, _ bool) {
+func (r *Reference) readOutcodes(t *table) {
 	r.outcodes, r.outcodeAt = make([]OutcodeCentre, 0, len(t.rows)), make(map[string]int, len(t.rows))
 	for _, x := range t.rows {
 		c := OutcodeCentre{Outcode: strings.ToUpper(x.text("outcode")), Town: x.text("town")}

@@ -154,13 +154,17 @@ func TestPostcodes(t *testing.T) {
 	}
 }
 
-func TestSiteByPostcode(t *testing.T) {
+func TestSitesAt(t *testing.T) {
 	r := builtin(t)
 	for postcode, want := range map[string]string{
 		"GU2 7XX": "RA201", "kt160pz": "RTK01", "RH1 5RH": "RTP04", "KT18 7EG": "RVR50", "GU2 7LX": "RXX22", "GU2 4AA": "", "x": "",
 	} {
-		if got, ok := r.SiteByPostcode(postcode); got.Code != want || ok != (want != "") {
-			t.Errorf("%s: %q, want %q", postcode, got.Code, want)
+		got := ""
+		if sites := r.SitesAt(postcode); len(sites) > 0 {
+			got = sites[0].Code
+		}
+		if got != want {
+			t.Errorf("%s: %q, want %q", postcode, got, want)
 		}
 	}
 	if got := r.SitesOf("ra2"); len(got) != 4 {

@@ -32,7 +32,7 @@ func (p Problem) Error() string {
 	return b.String()
 }
 
-// Problems is what Load returns when files cannot be used: each problem in
+// Problems is what [Builtin] returns when files cannot be used: each problem in
 // the order in which it was met, at most 20 of them.
 type Problems struct {
 	List []Problem

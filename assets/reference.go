@@ -6,7 +6,7 @@ import (
 	"sync"
 )
 
-// The files of a reference folder.
+// The files in reference/.
 const (
 	organisationsFile = "organisations.csv"
 	sitesFile         = "sites.csv"
@@ -54,38 +54,22 @@ var builtin = sync.OnceValues(func() (*Reference, error) {
 	if err != nil {
 		return nil, err
 	}
-	return load(files, nil)
+	return load(files)
 })
 
 // Builtin returns the reference data that the product carries. It is read
-// once; every call returns the same Reference. Surrey counts as local in it, as
-// programs have always found; [Reference.With] gives another system its view.
+// once; every call returns the same Reference. Surrey counts as local in it, and
+// [Reference.With] gives another system its view.
 func Builtin() (*Reference, error) { return builtin() }
 
-// customFolder holds files that replace built-in ones, by the name in use here.
-type customFolder struct {
-	dir   fs.FS
-	names map[string]string
-}
-
-// source says where a table comes from.
-func (o *customFolder) source(file string, builtin fs.FS) (dir fs.FS, name string, custom bool) {
-	if o != nil {
-		if name, ok := o.names[file]; ok {
-			return o.dir, name, true
-		}
-	}
-	return builtin, file, false
-}
-
-// load reads and checks every table, preferring custom files, and builds the indexes.
-func load(files fs.FS, custom *customFolder) (*Reference, error) {
+// load reads and checks every table, and builds the indexes.
+func load(files fs.FS) (*Reference, error) {
 	p := &Problems{}
 	r := &Reference{notes: map[string][]string{}}
 	for _, t := range []struct {
 		file    string
 		columns []string
-		read    func(t *table, custom bool)
+		read    func(*table)
 	}{
 		{organisationsFile, organisationColumns, r.readOrganisations},
 		{sitesFile, siteColumns, r.readSites},
@@ -97,17 +81,16 @@ func load(files fs.FS, custom *customFolder) (*Reference, error) {
 		{staffGroupsFile, staffColumns, r.readStaffGroups},
 		{languagesFile, languageColumns, r.readLanguages},
 	} {
-		dir, name, isOwn := custom.source(t.file, files)
-		parsed := readTable(dir, name, t.columns, p)
+		parsed := readTable(files, t.file, t.columns, p)
 		if parsed == nil {
 			continue
 		}
 		if len(parsed.rows) == 0 {
-			p.add(name, 0, "", "The file has headings but no rows. Add some rows or remove the file")
+			p.add(t.file, 0, "", "The file has headings but no rows. Add some rows")
 			continue
 		}
 		r.notes[t.file] = parsed.notes
-		t.read(parsed, isOwn)
+		t.read(parsed)
 	}
 	if err := p.err(); err != nil {
 		return nil, err

@@ -171,37 +171,6 @@ func TestAreaOf(t *testing.T) {
 	}
 }
 
-func TestSuccessors(t *testing.T) {
-	r := builtin(t)
-	for _, c := range []struct {
-		name, code, day string
-		want            []assets.Successor
-	}{
-		{"on its last day", "QXU", "2026-03-31", []assets.Successor{{Code: "QXU", Share: 1}}},
-		{"the day after", "qxu", "2026-04-01", []assets.Successor{{Code: "S9B9J", Share: 1}}},
-		{"split among three", "D4U1Y", "2026-06-01", []assets.Successor{
-			{Code: "92A", Share: 0.182}, {Code: "D9Y0V", Share: 0.229}, {Code: "U2G6B", Share: 0.589},
-		}},
-		{"unknown to the table", "ZZZ", "2026-06-01", []assets.Successor{{Code: "ZZZ", Share: 1}}},
-	} {
-		t.Run(c.name, func(t *testing.T) {
-			got := r.Successors(c.code, day(c.day))
-			if len(got) != len(c.want) {
-				t.Fatalf("%v, want %v", got, c.want)
-			}
-			for i := range got {
-				if got[i].Code != c.want[i].Code || math.Abs(got[i].Share-c.want[i].Share) > 1e-9 {
-					t.Errorf("%v, want %v", got[i], c.want[i])
-				}
-			}
-		})
-	}
-	ended, _ := r.Organisation("QXU")
-	if ended.OpenOn(day("2026-04-01")) || !ended.OpenOn(day("2026-03-31")) || ended.OpenOn(day("2022-06-30")) {
-		t.Errorf("QXU is open from 1 July 2022 to 31 March 2026, got %v to %v", ended.From, ended.Until)
-	}
-}
-
 func TestRules(t *testing.T) {
 	r := builtin(t)
 	for _, c := range []struct {

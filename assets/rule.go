@@ -37,7 +37,7 @@ var (
 var builtinRules = sync.OnceValue(func() *Reference {
 	r, p := &Reference{}, &Problems{}
 	if t := readTable(embedded, "reference/"+rulesFile, ruleColumns, p); t != nil {
-		r.readRules(t, false)
+		r.readRules(t)
 	}
 	if err := p.err(); err != nil {
 		panic(err) // the file is part of the program
@@ -101,7 +101,7 @@ func (u Rule) String() string {
 }
 
 // readRules fills rules.
-func (r *Reference) readRules(t *table, _ bool) {
+func (r *Reference) readRules(t *table) {
 	seen := make(map[string]int, len(t.rows))
 	for _, x := range t.rows {
 		u := Rule{

@@ -27,9 +27,6 @@ type Airport struct {
 	Lat, Lon float64
 }
 
-// Sites returns every site in the order of the file.
-func (r *Reference) Sites() []Site { return slices.Clone(r.sites) }
-
 // Site returns the site with the code, in any case.
 func (r *Reference) Site(code string) (Site, bool) {
 	i, ok := r.siteAt[strings.ToUpper(strings.TrimSpace(code))]
@@ -47,14 +44,6 @@ func (r *Reference) Workplace(code string) (Site, bool) {
 	if i, ok := r.outcodeAt[code]; ok {
 		c := r.outcodes[i]
 		return Site{Code: code, Name: code + " (" + c.Town + ")", Lat: c.Lat, Lon: c.Lon}, true
-	}
-	return Site{}, false
-}
-
-// SiteByPostcode returns the first of [Reference.SitesAt].
-func (r *Reference) SiteByPostcode(postcode string) (Site, bool) {
-	if sites := r.SitesAt(postcode); len(sites) > 0 {
-		return sites[0], true
 	}
 	return Site{}, false
 }
@@ -105,7 +94,7 @@ func (r *Reference) Airport(code string) (Airport, bool) {
 }
 
 // readSites fills sites and siteAt.
-func (r *Reference) readSites(t *table, _ bool) {
+func (r *Reference) readSites(t *table) {
 	r.siteAt = make(map[string]int, len(t.rows))
 	for _, x := range t.rows {
 		s := Site{
@@ -122,7 +111,7 @@ func (r *Reference) readSites(t *table, _ bool) {
 }
 
 // readAirports fills airports.
-func (r *Reference) readAirports(t *table, _ bool) {
+func (r *Reference) readAirports(t *table) {
 	seen := make(map[string]int, len(t.rows))
 	for _, x := range t.rows {
 		a := Airport{Code: x.code("iata"), Name: x.text("name")}

@@ -73,7 +73,7 @@ func singular(folded string) string {
 }
 
 // readStaffGroups fills groups and staffWords.
-func (r *Reference) readStaffGroups(t *table, _ bool) {
+func (r *Reference) readStaffGroups(t *table) {
 	seen, seenWord := make(map[string]int), make(map[string]int)
 	for _, x := range t.rows {
 		g := StaffGroup{Code: strings.ToLower(x.code("code")), Label: x.text("label")}

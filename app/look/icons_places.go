@@ -14,5 +14,4 @@ var (
 	IconMessage  = line("message", "M4 5 H20 V16 H11 L7 20 V16 H4 Z")
 	IconBuilding = line("building", "M5 20.5 V4 H15 V20.5", "M15 9.5 H19 V20.5", "M3 20.5 H21", "M8.5 8 H11.5", "M8.5 12 H11.5", "M8.5 16 H11.5")
 	IconReports  = line("reports", "M4 20 H20", "M7 16 V12", "M12 16 V5", "M17 16 V9")
-	IconMenu     = line("menu", "M4 7 H20", "M4 12 H20", "M4 17 H20")
 )

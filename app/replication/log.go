@@ -10,7 +10,6 @@ import (
 	"settle.example/settle/sync/replica"
 )
 
-// log adapts the store to replica.Log.
 type log struct{ store *sqlite.Store }
 
 var (
@@ -18,7 +17,7 @@ var (
 	_ replica.Remover = log{}
 )
 
-// LogOf adapts the store to replica.Log, for other drivers of an engine.
+// LogOf adapts the store to replica.Log.
 func LogOf(store *sqlite.Store) replica.Log { return log{store} }
 
 // Held implements replica.Log.

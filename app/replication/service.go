@@ -155,7 +155,7 @@ func (s *Service) connect(ctx context.Context, o Options, system oplog.Hash, sel
 		return err
 	}
 	config := gossip.LAN()
-	config.System, config.Key, config.Log, config.Admission, config.Proof = system, self, log{s.store}, s.admission, proof
+	config.System, config.Key, config.Log, config.Admission, config.Proof = system, self, LogOf(s.store), s.admission, proof
 	config.Listen, config.Advertise, config.Pool, config.Peers = o.Listen, o.Advertise, o.Pool, o.Peers
 	config.AlwaysOn, config.Discover, config.Logger, config.Book = o.AlwaysOn, o.Discover, o.Logger, book{s.store}
 	config.Twin, config.Notice, config.Removed, config.Clock = s.twin, s.notice, s.removed, s.now

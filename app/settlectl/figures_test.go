@@ -20,12 +20,12 @@ import (
 
 	"github.com/xuri/excelize/v2"
 
+	"settle.example/settle/app/replication"
 	"settle.example/settle/app/setup"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
-	"settle.example/settle/sync/identity"
 )
 
 func must[T any](v T, err error) T {
@@ -292,7 +292,7 @@ func (y *demoYear) computerOf(t *testing.T, person marketplace.ID) *sqlite.Store
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "invitation")
 	ctl(t, y.store, nil, "invite", "--for", person.String(), "--out", file, "--address", "127.0.0.1:7946")
-	s := must(sqlite.Join(t.Context(), t.TempDir(), must(identity.ReadInvitation(file)), sqlite.Options{Now: scriptNow}))
+	s := must(sqlite.Join(t.Context(), t.TempDir(), must(replication.ReadInvitation(file)).Invitation, sqlite.Options{Now: scriptNow}))
 	t.Cleanup(func() { _ = s.Close() })
 	if err := give(t.Context(), y.store, s); err != nil {
 		t.Fatal(err)

@@ -10,6 +10,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 	qrcode "github.com/skip2/go-qrcode"
 
+	"settle.example/settle/app/replication"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
@@ -23,7 +24,8 @@ func joins(ts *testscript.TestScript, neg bool, args []string) {
 	if neg || len(args) != 3 {
 		ts.Fatalf("usage: joins FILE|CODE NEW DATA")
 	}
-	i, err := identity.ReadInvitation(ts.MkAbs(args[0]))
+	file, err := replication.ReadInvitation(ts.MkAbs(args[0]))
+	i := file.Invitation
 	if err != nil {
 		i, err = identity.ParseInvitation([]byte(args[0]))
 	}

@@ -10,9 +10,6 @@ import (
 	"settle.example/settle/marketplace/sqlite"
 )
 
-// DefaultPercent is the usual first cap, as a percentage of an area's average rent. [FirstCap] gives the one for a date.
-const DefaultPercent = 90
-
 // Options returns the options for opening, founding or restoring: the OS keyring if any, the passphrase if not empty,
 // and now as the current time if not zero.
 func Options(now time.Time, passphrase string) sqlite.Options {

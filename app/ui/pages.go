@@ -16,7 +16,6 @@ type Pages[T any] struct {
 	counted    Latest
 	generation int // raised by Reset, so that stale results are dropped
 	total      int
-	ready      bool
 	pages      map[int][]T
 	order      []int // of pages, least recently asked first
 	asked      map[int]bool
@@ -47,7 +46,7 @@ func (p *Pages[T]) Reset() {
 			return
 		}
 		p.generation++
-		p.total, p.ready = got.total, true
+		p.total = got.total
 		p.pages, p.order, p.asked = map[int][]T{0: got.rows}, []int{0}, map[int]bool{}
 		p.Changed()
 	})
@@ -58,9 +57,6 @@ type firstPage[T any] struct {
 	total int
 	rows  []T
 }
-
-// Ready reports whether the rows were counted yet.
-func (p *Pages[T]) Ready() bool { return p.ready }
 
 // Len returns how many rows there are.
 func (p *Pages[T]) Len() int { return p.total }

@@ -162,20 +162,6 @@ func VolunteerRequests() Route { return To(PageCallSheet).Set("who", "volunteers
 // WaitingForHelp returns the route of the people who are waiting for a volunteer.
 func WaitingForHelp() Route { return To(PageMatch).Set("view", "waiting") }
 
-// redirected returns the Requests page for the routes of the lists that it replaced.
-func (r Route) redirected(me marketplace.Me) Route {
-	switch view := r.Get("view"); {
-	case r.Page == PageCohort && r.Get("show") == "answers":
-		return HostsAnswers()
-	case !r.ID.IsZero() || r.Get("arrival") != "" || r.Get("volunteer") != "":
-	case r.Page == PageMatch && view == "searches":
-		return VolunteerRequests()
-	case r.Page == PageWelcome && view == "asked" && me.Roles.Has(leads):
-		return VolunteerRequests().Set("status", r.Get("status")).Set("text", r.Get("text"))
-	}
-	return r
-}
-
 // FindVolunteer returns the route that suggests volunteers for a need: for a whole cohort, if it names nobody.
 func FindVolunteer(n match.Need) Route {
 	r := To(PageMatch).Set("kind", n.Kind.String())

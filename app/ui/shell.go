@@ -134,7 +134,6 @@ func (s *Shell) Replace(r Route) {
 }
 
 func (s *Shell) open(r Route) {
-	r = r.redirected(s.o.Me)
 	maker, ok := s.o.Makers[r.Page]
 	if !ok {
 		maker = func(d Desk, _ Route) Screen { return missing{d} }

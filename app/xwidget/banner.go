@@ -41,15 +41,11 @@ type Banner struct {
 	Kind    BannerKind
 	Title   string
 	Message string
-	// OnDismiss, when set, gives the banner a close button. The owner hides
-	// the banner.
-	OnDismiss func()
 
 	background, bar *Surface
 	glyph           *Glyph
 	title, body     *Text
 	text            *fyne.Container
-	dismiss         *Button
 }
 
 // NewBanner returns a banner with a message and perhaps actions at its right.
@@ -61,14 +57,9 @@ func NewBanner(kind BannerKind, title, message string, actions ...fyne.CanvasObj
 		title: NewText(Strong, ""), body: NewText(Body, ""),
 	}
 	b.background.Radius, b.bar.Radius, b.bar.Least = look.ControlRadius, 2, fyne.NewSize(4, 1)
-	b.dismiss = NewGlyphButton(look.IconClose, "Close this message", func() {
-		if b.OnDismiss != nil {
-			b.OnDismiss()
-		}
-	})
 	b.text = VBox(0, b.title, b.body)
 	words := Row(12, b.glyph, Grow(b.text))
-	for _, a := range append(actions, b.dismiss) {
+	for _, a := range actions {
 		words.Add(a)
 	}
 	b.sync = b.fill
@@ -104,7 +95,6 @@ func (b *Banner) fill() {
 	b.glyph.Icon, b.glyph.Color = icon, tone.Text()
 	b.title.Content, b.title.Color, b.title.Hidden = b.Title, tone.Text(), b.Title == ""
 	b.body.Content, b.body.Color, b.body.Hidden = b.Message, tone.Text(), b.Message == ""
-	b.dismiss.Hidden = b.OnDismiss == nil
 }
 
 // AccessibilityLabel describes the banner, its kind first.

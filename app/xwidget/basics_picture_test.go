@@ -108,9 +108,6 @@ func messagesScene() fyne.CanvasObject {
 		b := xwidget.NewBanner(k, []string{"", "Room listed", "The cap changed on 1 April 2026", "Working offline", "The file could not be read"}[i],
 			"Four changes wait to be shared. They are saved on this computer and go out when another machine can be reached again.",
 			xwidget.NewButton(xwidget.Quiet, "Show them", nil))
-		if i%2 == 0 {
-			b.OnDismiss = func() {}
-		}
 		box.Add(b)
 	}
 	box.Add(xwidget.NewInsetText("A lodger who shares your kitchen or bathroom is an excluded occupier: reasonable notice is enough, and no court order is needed."))

@@ -68,7 +68,6 @@ func TestTag(t *testing.T) {
 }
 
 func TestBanner(t *testing.T) {
-	closed := 0
 	b := xwidget.NewBanner(xwidget.BannerError, "The file could not be read", "Choose another.")
 	w := show(t, b, 500, 200)
 	if got, want := b.AccessibilityLabel(), "Error: The file could not be read: Choose another."; got != want {
@@ -76,18 +75,7 @@ func TestBanner(t *testing.T) {
 	}
 	w.Canvas().FocusNext()
 	if w.Canvas().Focused() != nil {
-		t.Error("a banner that cannot be closed has a close button")
-	}
-	b.OnDismiss = func() { closed++ }
-	b.Refresh()
-	w.Canvas().FocusNext()
-	button, ok := w.Canvas().Focused().(*xwidget.Button)
-	if !ok {
-		t.Fatal("a banner that can be closed has no close button")
-	}
-	test.Tap(button)
-	if closed != 1 {
-		t.Errorf("closed %d times, want 1", closed)
+		t.Error("a banner without actions takes the focus")
 	}
 	b.Set(xwidget.BannerOffline, "", "Working offline.")
 	if got, want := b.AccessibilityLabel(), "Offline: Working offline."; got != want {

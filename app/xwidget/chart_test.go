@@ -3,7 +3,6 @@ package xwidget_test
 import (
 	"fmt"
 	"math"
-	"strconv"
 	"strings"
 	"testing"
 
@@ -26,8 +25,6 @@ func nightsChart() *xwidget.BarChart {
 
 func TestBarChartTellsItsFigures(t *testing.T) {
 	c := nightsChart()
-	tapped := -1
-	c.OnTapped = func(i int) { tapped = i }
 	w := show(t, c, 500, 260)
 	w.Canvas().FocusNext()
 	press(w, fyne.KeyRight, fyne.KeyRight, fyne.KeyRight, fyne.KeyRight)
@@ -36,10 +33,6 @@ func TestBarChartTellsItsFigures(t *testing.T) {
 	}
 	if got := c.AccessibilityLabel(); got != "Oct: 702 of 860 nights" {
 		t.Errorf("reads %q", got)
-	}
-	press(w, fyne.KeyReturn)
-	if tapped != 4 {
-		t.Errorf("Enter opened %d, want 4", tapped)
 	}
 	press(w, fyne.KeyEnd, fyne.KeyRight, fyne.KeyHome, fyne.KeyLeft)
 	if got := c.AccessibilityLabel(); got != "Jun: 420 of 800 nights" {
@@ -50,10 +43,6 @@ func TestBarChartTellsItsFigures(t *testing.T) {
 	if s := textOf(c); !strings.Contains(s, "Nov: 690 of 860 nights") {
 		t.Errorf("under the pointer the chart shows %q", s)
 	}
-	test.TapAt(c, fyne.NewPos(480, 200))
-	if tapped != 5 {
-		t.Errorf("a click opened %d, want 5", tapped)
-	}
 }
 
 func TestChartTableHoldsTheSameFigures(t *testing.T) {
@@ -62,22 +51,16 @@ func TestChartTableHoldsTheSameFigures(t *testing.T) {
 	if want := "{[ Nights slept Nights offered] [[Jun 420 800] [Jul 515 800] [Aug 610 820] [Sep 580 840] [Oct 702 860] [Nov 690 860]]}"; got != want {
 		t.Errorf("table %v", got)
 	}
-	d := xwidget.NewDonut("nights", xwidget.Slice{Name: "Nursing", Value: 2}, xwidget.Slice{Name: "Doctors", Value: 1})
-	if got, want := fmt.Sprint(d.Table()), "{[ nights Share] [[Nursing 2 67%] [Doctors 1 33%]]}"; got != want {
-		t.Errorf("table %v, want %v", got, want)
-	}
 }
 
 func TestChartsBearAnything(t *testing.T) {
 	bad := []float64{math.NaN(), math.Inf(1), -5, 0, 1e300}
 	for name, c := range map[string]fyne.Widget{
-		"bars":            xwidget.NewBarChart(months, "", xwidget.Series{Values: bad}),
-		"lines":           xwidget.NewLineChart(months, "", xwidget.Series{Values: bad}, xwidget.Series{}),
-		"no bars":         xwidget.NewBarChart(nil, ""),
-		"no lines":        xwidget.NewLineChart(nil, ""),
-		"one place":       xwidget.NewLineChart([]string{"Jun"}, "", xwidget.Series{Values: []float64{1}}),
-		"an empty donut":  xwidget.NewDonut("nights"),
-		"a donut of none": xwidget.NewDonut("nights", xwidget.Slice{Name: "a"}, xwidget.Slice{Name: "b", Value: math.NaN()}),
+		"bars":      xwidget.NewBarChart(months, "", xwidget.Series{Values: bad}),
+		"lines":     xwidget.NewLineChart(months, "", xwidget.Series{Values: bad}, xwidget.Series{}),
+		"no bars":   xwidget.NewBarChart(nil, ""),
+		"no lines":  xwidget.NewLineChart(nil, ""),
+		"one place": xwidget.NewLineChart([]string{"Jun"}, "", xwidget.Series{Values: []float64{1}}),
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := show(t, c, 400, 240)
@@ -112,54 +95,6 @@ func TestChartAxisIsRoundAndHoldsEverything(t *testing.T) {
 		}
 		if n := strings.Count(textOf(c), " ") + 1; n < 4 || n > 9 {
 			t.Fatalf("the axis of %v has %d figures: %s", v, n, textOf(c))
-		}
-	})
-}
-
-func TestDonutByKeyboardAndMouse(t *testing.T) {
-	d := xwidget.NewDonut("nights", xwidget.Slice{Name: "Nursing", Value: 52}, xwidget.Slice{Name: "Doctors", Value: 21}, xwidget.Slice{Name: "Therapists", Value: 27})
-	w := show(t, d, 460, 200)
-	if got := d.AccessibilityLabel(); got != "100 nights" {
-		t.Errorf("reads %q", got)
-	}
-	w.Canvas().FocusNext()
-	press(w, fyne.KeyDown)
-	if got := d.AccessibilityLabel(); got != "21% Doctors" {
-		t.Errorf("after Down reads %q", got)
-	}
-	w.Canvas().Unfocus()
-	test.MoveMouse(w.Canvas(), fyne.NewPos(180, 110)) // a quarter of the way round
-	if got := d.AccessibilityLabel(); got != "52% Nursing" {
-		t.Errorf("under the pointer reads %q", got)
-	}
-	test.MoveMouse(w.Canvas(), fyne.NewPos(95, 100)) // the hole
-	if got := d.AccessibilityLabel(); got != "100 nights" {
-		t.Errorf("in the hole reads %q", got)
-	}
-	test.MoveMouse(w.Canvas(), fyne.NewPos(260, 130)) // the legend
-	if got := d.AccessibilityLabel(); got != "27% Therapists" {
-		t.Errorf("over the legend reads %q", got)
-	}
-}
-
-func TestSharesAddUpToAHundred(t *testing.T) {
-	newApp(t, look.Light)
-	rapid.Check(t, func(t *rapid.T) {
-		var slices []xwidget.Slice
-		for _, v := range rapid.SliceOfN(rapid.IntRange(0, 1000), 1, 9).Draw(t, "values") {
-			slices = append(slices, xwidget.Slice{Value: float64(v)})
-		}
-		sum, all := 0, 0.0
-		for i, row := range xwidget.NewDonut("", slices...).Table().Rows {
-			n, err := strconv.Atoi(strings.TrimSuffix(row[2], "%"))
-			if err != nil {
-				t.Fatalf("the share %q is no per cent", row[2])
-			}
-			sum += n
-			all += slices[i].Value
-		}
-		if all > 0 && sum != 100 {
-			t.Fatalf("the shares of %v add up to %d", slices, sum)
 		}
 	})
 }
@@ -207,12 +142,9 @@ func TestPicturesOfCharts(t *testing.T) {
 			line := xwidget.NewLineChart(months, "", xwidget.Series{Name: "Rent agreed", Values: []float64{92.5, 94, 97, 96, 101, 104}},
 				xwidget.Series{Name: "Area average", Values: []float64{128, 128, 129, 130, 130.79, 130.79}})
 			line.Format = func(v float64) string { return xwidget.FormatPounds(int64(v * 100)) }
-			donut := xwidget.NewDonut("nights", xwidget.Slice{Name: "Nursing", Value: 1512}, xwidget.Slice{Name: "Doctors", Value: 610},
-				xwidget.Slice{Name: "Allied health professionals", Value: 498}, xwidget.Slice{Name: "Estates", Value: 290}, xwidget.Slice{Name: "Support workers", Value: 120})
 			meter := xwidget.VBox(20, xwidget.NewFairPriceMeter("Guildford", 9500, 11771, 13079), xwidget.NewFairPriceMeter("Guildford", 15200, 11771, 13079))
 			return xwidget.VBox(20, xwidget.Columns(2, 400, 20,
 				xwidget.NewTitledCard("Nights provided, last six months", nightsChart()),
-				xwidget.NewTitledCard("Who stayed?", donut),
 				xwidget.NewTitledCard("By trust", grouped),
 				xwidget.NewTitledCard("Rent a week", line)),
 				xwidget.NewTitledCard("A fair price", meter))

@@ -20,8 +20,6 @@ type plot struct {
 	Format func(float64) string
 	// Unit follows the figures of the tooltip, such as "nights".
 	Unit string
-	// OnTapped receives the category chosen by click or Enter.
-	OnTapped func(i int)
 	// capacity is the capacity drawn behind the series.
 	capacity Series
 	// pending is drawn on top of the first series.
@@ -156,8 +154,6 @@ func (p *plot) TypedKey(ev *fyne.KeyEvent) {
 		p.highlight(0)
 	case ev.Name == fyne.KeyEnd:
 		p.highlight(len(p.Labels) - 1)
-	case activates(ev) && p.OnTapped != nil && p.at >= 0:
-		p.OnTapped(p.at)
 	default:
 		forwardKey(p.self, ev)
 	}
@@ -174,26 +170,6 @@ func (p *plot) MouseOut() {
 	if !p.focused {
 		p.highlight(-1)
 	}
-}
-
-// Tapped calls OnTapped with the category under the pointer.
-func (p *plot) Tapped(ev *fyne.PointEvent) {
-	defer fault.Recover()
-	if SecondClick(ev) {
-		return
-	}
-	if i := p.categoryAt(ev.Position); i >= 0 && p.OnTapped != nil {
-		commitFocused(canvasOf(p.self))
-		p.OnTapped(i)
-	}
-}
-
-// Cursor returns a hand where a click does something.
-func (p *plot) Cursor() desktop.Cursor {
-	if p.OnTapped == nil {
-		return desktop.DefaultCursor
-	}
-	return desktop.PointerCursor
 }
 
 // area is where the figures are drawn: right of the axis, above the labels.

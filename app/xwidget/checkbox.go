@@ -168,12 +168,6 @@ func NewCheckGroup(options []Option, across bool, changed func([]string)) *Check
 	return g
 }
 
-// SetLabel changes the words beside the option at this index.
-func (g *CheckGroup) SetLabel(index int, label string) {
-	g.boxes[index].Label = label
-	g.boxes[index].Refresh()
-}
-
 // Values returns the values of the ticked options, in their order.
 func (g *CheckGroup) Values() []string {
 	var v []string

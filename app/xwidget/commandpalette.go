@@ -84,12 +84,6 @@ func (p *CommandPalette) ShowIn(c fyne.Canvas) {
 	c.Focus(p.search.entry)
 }
 
-// Search types a query, as a person would.
-func (p *CommandPalette) Search(query string) {
-	p.search.SetText(query)
-	p.searched(query)
-}
-
 func (p *CommandPalette) searched(query string) {
 	p.waiting, p.chosen = p.OnSearch != nil, false
 	p.filter(query)
@@ -111,15 +105,6 @@ func (p *CommandPalette) SetFound(found []Command) {
 	if p.chosen && p.IsOpen() {
 		p.run(0)
 	}
-}
-
-// Titles returns the titles that are shown at present, the best first.
-func (p *CommandPalette) Titles() []string {
-	titles := make([]string, len(p.shown))
-	for i, c := range p.shown {
-		titles[i] = c.Title
-	}
-	return titles
 }
 
 func (p *CommandPalette) filter(query string) {

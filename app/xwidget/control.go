@@ -160,7 +160,7 @@ type keyHandler interface {
 // forwardKey forwards an unhandled key to the enclosing overlay or form, or else to the canvas, where the shell listens.
 func forwardKey(o fyne.CanvasObject, ev *fyne.KeyEvent) {
 	c := canvasOf(o)
-	if c == nil || KeyToOverlay(c, ev) || isEnter(ev) && saveForm(o, false) {
+	if c == nil || KeyToOverlay(c, ev) || isEnter(ev) && saveForm(o) {
 		return
 	}
 	if f := c.OnTypedKey(); f != nil {

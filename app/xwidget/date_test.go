@@ -13,7 +13,7 @@ import (
 	"settle.example/settle/app/xwidget"
 )
 
-func TestParseDay(t *testing.T) {
+func TestADateIsReadAsPeopleWriteIt(t *testing.T) {
 	want := xwidget.Day(2026, time.December, 7)
 	tests := []struct {
 		in   string
@@ -38,7 +38,7 @@ func TestParseDay(t *testing.T) {
 		{"24 11", today, nil},
 		{"29 2", xwidget.Day(2028, time.February, 29), nil},
 		{"3 sept 2026", xwidget.Day(2026, time.September, 3), nil},
-		{"", time.Time{}, xwidget.ErrNoDay},
+		{"", time.Time{}, nil},
 		{"  / ", time.Time{}, xwidget.ErrBadDay},
 		{"12/7/2026 x", time.Time{}, xwidget.ErrBadDay},
 		{"7", time.Time{}, xwidget.ErrBadDay},
@@ -58,7 +58,7 @@ func TestParseDay(t *testing.T) {
 	}
 	for _, tc := range tests {
 		t.Run(tc.in, func(t *testing.T) {
-			got, err := xwidget.ParseDay(tc.in, clock())
+			got, err := readDay(tc.in, clock())
 			if !got.Equal(tc.want) || !errors.Is(err, tc.err) {
 				t.Errorf("got %v, %v; want %v, %v", got, err, tc.want, tc.err)
 			}
@@ -66,24 +66,32 @@ func TestParseDay(t *testing.T) {
 	}
 }
 
+// readDay returns what a field for a future date makes of a text.
+func readDay(text string, now time.Time) (time.Time, error) {
+	f := xwidget.NewDateField(nil)
+	f.Ahead, f.Now = true, func() time.Time { return now }
+	f.SetText(text)
+	return f.Value()
+}
+
 func TestDaysRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		d := xwidget.Day(2000, time.January, 1).AddDate(0, 0, rapid.IntRange(0, 70000).Draw(t, "days"))
 		for _, s := range []string{xwidget.FormatDay(d), xwidget.FormatDayLong(d), d.Format("2006-01-02"), d.Format("2/1/2006")} {
-			if got, err := xwidget.ParseDay(s, today); err != nil || !got.Equal(d) {
+			if got, err := readDay(s, today); err != nil || !got.Equal(d) {
 				t.Fatalf("%q is read as %v, %v", s, got, err)
 			}
 		}
 	})
 }
 
-func FuzzParseDay(f *testing.F) {
+func FuzzDateField(f *testing.F) {
 	for _, s := range []string{"7 12 2026", "7th of December", "today", "2026-12-07", "29 2", ""} {
 		f.Add(s)
 	}
 	f.Fuzz(func(t *testing.T, s string) {
-		d, err := xwidget.ParseDay(s, today)
-		if err == nil && (d.Year() < 1900 || d.Year() > 2199 || !d.Equal(xwidget.DayOf(d))) {
+		d, err := readDay(s, today)
+		if !d.IsZero() && (err != nil || d.Year() < 1900 || d.Year() > 2199 || !d.Equal(xwidget.DayOf(d))) {
 			t.Errorf("%q is read as %v", s, d)
 		}
 	})
@@ -105,8 +113,7 @@ func TestATimeOfDayIsTypedAsPeopleWriteIt(t *testing.T) {
 func TestDayWords(t *testing.T) {
 	d := xwidget.Day(2026, time.December, 7)
 	for got, want := range map[string]string{
-		xwidget.FormatDayShort(d): "Mon 7 Dec",
-		xwidget.FormatDay(d):      "7 December 2026", xwidget.FormatDayLong(d): "Monday 7 December 2026",
+		xwidget.FormatDay(d): "7 December 2026", xwidget.FormatDayLong(d): "Monday 7 December 2026",
 		xwidget.FormatDay(time.Time{}) + xwidget.FormatDayLong(time.Time{}): "",
 		xwidget.CountOf(1, "night", "nights"):                               "1 night", xwidget.CountOf(1200, "night", "nights"): "1,200 nights",
 	} {

@@ -14,18 +14,13 @@ const (
 	maxYear = 2199
 )
 
-// Errors of [ParseDay]; their text is shown to the user.
+// Errors of a [DateField]; their text is shown to the user.
 var (
 	ErrNoDay   = errors.New("Enter a date, such as 7 December 2026.")                                 //nolint:staticcheck // shown as it is
 	ErrBadDay  = errors.New("Enter a date as day, month and year, such as 7 12 2026.")                //nolint:staticcheck // shown as it is
 	ErrUnreal  = errors.New("Enter a real date. That month does not have that many days.")            //nolint:staticcheck // shown as it is
 	ErrWeekday = errors.New("The day of the week does not match the date. Check both and try again.") //nolint:staticcheck // shown as it is
 )
-
-// ErrFarYear is the error for a year before 1900 or after 2199.
-//
-// Deprecated: [ParseDay] reports such a year as [ErrBadDay], and this is the same error.
-var ErrFarYear = ErrBadDay
 
 // Day returns a date as this package understands it: midnight UTC.
 func Day(year int, month time.Month, day int) time.Time {
@@ -51,27 +46,12 @@ func FormatDay(t time.Time) string {
 	return strconv.Itoa(t.Day()) + " " + t.Month().String() + " " + strconv.Itoa(t.Year())
 }
 
-// FormatDayShort writes a date with its weekday and no year: Mon 7 Dec.
-func FormatDayShort(t time.Time) string {
-	if t.IsZero() {
-		return ""
-	}
-	return t.Format("Mon 2 Jan")
-}
-
 // FormatDayLong writes a date with its weekday: Monday 7 December 2026.
 func FormatDayLong(t time.Time) string {
 	if t.IsZero() {
 		return ""
 	}
 	return t.Weekday().String() + " " + FormatDay(t)
-}
-
-// ParseDay reads a date as people write it, the day first: see [written.Moment]. Without a year it is the next such day
-// from today on.
-func ParseDay(s string, today time.Time) (time.Time, error) {
-	at, _, err := written.Moment(s, written.DayFirst, DayOf(today))
-	return dayOrError(at, err)
 }
 
 func dayOrError(at time.Time, err error) (time.Time, error) {

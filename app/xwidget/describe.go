@@ -157,9 +157,7 @@ func (d *describer) nodes(o fyne.CanvasObject, in surroundings) []*access.Node {
 		return d.control(o, in)
 	case interface{ composedOf() fyne.CanvasObject }:
 		return d.composite(o, v.composedOf(), in)
-	case *Stepper:
-		return withNews(d.words(o, in, access.Text, labelOf(o)), labelOf(o))
-	case *Picture, *QRCode:
+	case *Picture:
 		return d.words(o, in, access.Image, labelOf(o))
 	}
 	return append(d.words(o, in, access.Text, labelOf(o)), d.parts(in, partsOf(o)...)...)

@@ -43,10 +43,6 @@ func (d *describer) control(o fyne.CanvasObject, in surroundings) []*access.Node
 		if v.OnTapped == nil {
 			return d.words(o, in, access.Text, n.Name)
 		}
-	case *boardCard:
-		if v.Disabled() { // which only keeps it out of the tab order
-			n.States, n.Focus = n.States&^access.Disabled, nil
-		}
 	case *CheckBox:
 		n.Role, n.Name, n.Hint = access.CheckBox, v.Label, v.Hint
 		n.Set(access.Checked, v.Checked)
@@ -96,7 +92,7 @@ func (d *describer) control(o fyne.CanvasObject, in surroundings) []*access.Node
 func (d *describer) keyAdvice(o fyne.CanvasObject, in surroundings) []*access.Node {
 	say := func(text string) []*access.Node { return withNews(d.words(o, in, access.Text, text), text) }
 	c, ok := o.(*OccupancyCalendar)
-	if !ok || c.ReadOnly {
+	if !ok {
 		return say("Use the arrow keys.")
 	}
 	all := say("Calendar. Use the arrow keys, and press Enter on the first and last nights.")

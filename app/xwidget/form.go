@@ -13,9 +13,6 @@ var _ fyne.Widget = (*Form)(nil)
 // verb.
 type Form struct {
 	composite
-	// OnCtrlS, if set, handles Ctrl+S instead. A wizard needs it, because Enter goes to its next step.
-	OnCtrlS func()
-
 	save func()
 }
 
@@ -40,23 +37,17 @@ func Save(c fyne.Canvas) {
 		return
 	}
 	if o, ok := c.Focused().(fyne.CanvasObject); ok {
-		saveForm(o, true)
+		saveForm(o)
 	}
 }
 
 // saveForm saves the form that contains o, and reports whether there is one.
-func saveForm(o fyne.CanvasObject, ctrl bool) bool {
+func saveForm(o fyne.CanvasObject) bool {
 	for _, outer := range pathInWindow(o) {
-		f, ok := outer.(*Form)
-		if !ok {
-			continue
-		}
-		if ctrl && f.OnCtrlS != nil {
-			f.OnCtrlS()
-		} else {
+		if f, ok := outer.(*Form); ok {
 			f.save()
+			return true
 		}
-		return true
 	}
 	return false
 }

@@ -85,9 +85,7 @@ func formScene() fyne.CanvasObject {
 	fields[1].SetError("Enter a rent up to £117.71 a week, the cap for Guildford.")
 	summary := xwidget.NewErrorSummary(fields...)
 	summary.Update()
-	stepper := xwidget.NewStepper("Where it is", "The room", "Rent", "Rules", "Check and list")
-	stepper.SetCurrent(2)
-	box := xwidget.VBox(look.Space24, stepper, summary)
+	box := xwidget.VBox(look.Space24, summary)
 	for _, f := range fields {
 		box.Add(f)
 	}

@@ -173,19 +173,6 @@ func TestNumberField(t *testing.T) {
 	}
 }
 
-func TestStepper(t *testing.T) {
-	newApp(t, look.Light)
-	s := xwidget.NewStepper("Where it is", "The room", "Rent")
-	s.SetCurrent(1)
-	if got := s.AccessibilityLabel(); got != "Step 2 of 3: The room" {
-		t.Errorf("label %q", got)
-	}
-	s.SetCurrent(9)
-	if s.Current != 2 {
-		t.Errorf("beyond the end the step is %d", s.Current)
-	}
-}
-
 func TestFieldShowsItsError(t *testing.T) {
 	rent := xwidget.NewMoneyField("a week")
 	f := xwidget.NewField("Rent", "What you ask for", rent)

@@ -35,7 +35,6 @@ type Grid struct {
 	count       func() int
 	fill        func(row int, cells []Cell) (loaded bool)
 	twoLines    bool
-	noteTaken   bool
 	header      *gridHeader
 	list        *listView
 	cachedSpans []columnSpan
@@ -158,9 +157,6 @@ func (g *Grid) Select(row int) {
 // ScrollToTop shows the first row.
 func (g *Grid) ScrollToTop() { g.list.ScrollToOffset(0) }
 
-// ScrollToOffset scrolls to a distance from the top.
-func (g *Grid) ScrollToOffset(offset float32) { g.list.ScrollToOffset(offset) }
-
 // FocusTarget returns the child that takes the focus.
 func (g *Grid) FocusTarget() fyne.Focusable { return g.list }
 
@@ -212,3 +208,15 @@ var (
 	cellMutedFont = font{look.TextCaption, false}
 	cellTagFont   = font{look.TextCaption, true}
 )
+
+// showRowsOr shows the first object of body, or empty in its place.
+func showRowsOr(body *fyne.Container, rows bool, empty fyne.CanvasObject) {
+	list := body.Objects[0]
+	body.Objects = body.Objects[:1]
+	if !rows && empty != nil {
+		list.Hide()
+		body.Objects = append(body.Objects, Middle(empty))
+		return
+	}
+	list.Show()
+}

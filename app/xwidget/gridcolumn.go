@@ -65,14 +65,6 @@ type Rows[T any] interface {
 	At(i int) (row T, loaded bool)
 }
 
-// GridSource supplies rows as cells.
-//
-// Deprecated: [NewGrid] takes [Rows], and each [Column] makes its cell.
-type GridSource interface {
-	Len() int
-	Row(i int, cells []Cell) (photo string, loaded bool)
-}
-
 // RowsOf returns the rows that a slice variable holds at the time of drawing.
 func RowsOf[T any](rows *[]T) Rows[T] { return sliceRows[T]{rows} }
 

@@ -54,19 +54,13 @@ func (h *gridHeader) titleSpans(width float32) []columnSpan {
 
 const howToSee = ", point at the end of a row or press the down arrow key."
 
-// TakeNote returns the advice on dropped columns, for a page with a footer of its own. The grid then leaves it out.
-func (g *Grid) TakeNote() string {
-	g.noteTaken = true
-	return "To see columns that do not fit" + howToSee
-}
-
 // droppedNote lays out the line that says how to see dropped columns. Without a text, it only keeps room for the line.
 type droppedNote struct{ g *Grid }
 
 func (droppedNote) MinSize([]fyne.CanvasObject) fyne.Size { return fyne.Size{} }
 
 func (n droppedNote) heightFor(_ []fyne.CanvasObject, width float32) float32 {
-	if n.g.noteTaken || len(n.g.dropped(width)) == 0 {
+	if len(n.g.dropped(width)) == 0 {
 		return 0
 	}
 	return cellLine
@@ -75,7 +69,7 @@ func (n droppedNote) heightFor(_ []fyne.CanvasObject, width float32) float32 {
 func (n droppedNote) Layout(objs []fyne.CanvasObject, size fyne.Size) {
 	for _, o := range objs {
 		note, count := o.(*Text), len(n.g.dropped(size.Width))
-		if note.Hidden = count == 0 || n.g.noteTaken; !note.Hidden {
+		if note.Hidden = count == 0; !note.Hidden {
 			note.SetContent("To see " + CountOf(count, "more column", "more columns") + howToSee)
 			note.described = note.Content // it is not news, as readers get every column
 			setBounds(note, gridSide, 0, size.Width-2*gridSide, cellLine)

@@ -34,11 +34,6 @@ func NewHelpPanel(sections []HelpSection, more ...fyne.CanvasObject) *HelpPanel 
 	return h
 }
 
-// NewHelpButton returns the "?" that opens a page's help.
-func NewHelpButton(open func()) *Button {
-	return NewGlyphButton(look.IconHelp, "Help with this page", open)
-}
-
 // NewKeyList returns keys and what they do, as two columns.
 func NewKeyList(keys ...KeyHint) fyne.CanvasObject {
 	box := VBox(look.Space8)

@@ -27,12 +27,6 @@ func NewLineChart(labels []string, unit string, series ...Series) *LineChart {
 	return c
 }
 
-// SetData replaces labels and figures.
-func (c *LineChart) SetData(labels []string, series ...Series) {
-	c.Labels, c.Series, c.at = labels, series, -1
-	c.Refresh()
-}
-
 // CreateRenderer is called by Fyne.
 func (c *LineChart) CreateRenderer() fyne.WidgetRenderer {
 	r := &lineRenderer{c: c, tip: newTooltip(), guide: canvas.NewRectangle(noColour)}

@@ -8,9 +8,6 @@ import (
 	"settle.example/settle/internal/plural"
 )
 
-// MaxPence is the most that a money field takes: £9,999,999.99.
-const MaxPence = 999_999_999
-
 // Errors of [ParsePounds]; their text is shown to the user.
 var (
 	ErrNoAmount  = errors.New("Enter an amount in pounds, such as 118.52.")                    //nolint:staticcheck // shown as it is

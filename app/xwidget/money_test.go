@@ -11,6 +11,8 @@ import (
 	"settle.example/settle/app/xwidget"
 )
 
+const mostPence = 999_999_999
+
 func TestParsePounds(t *testing.T) {
 	tests := []struct {
 		in   string
@@ -24,7 +26,7 @@ func TestParsePounds(t *testing.T) {
 		{"1,200.05", 120005, nil},
 		{"0", 0, nil},
 		{"0.99", 99, nil},
-		{"9,999,999.99", xwidget.MaxPence, nil},
+		{"9,999,999.99", mostPence, nil},
 		{"0000000000095", 9500, nil},
 		{"", 0, xwidget.ErrNoAmount},
 		{"£", 0, xwidget.ErrNoAmount},
@@ -54,7 +56,7 @@ func TestParsePounds(t *testing.T) {
 
 func TestPoundsRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		p := rapid.Int64Range(0, xwidget.MaxPence).Draw(t, "pence")
+		p := rapid.Int64Range(0, mostPence).Draw(t, "pence")
 		got, err := xwidget.ParsePounds(xwidget.FormatPounds(p))
 		if err != nil || got != p {
 			t.Fatalf("%d is written %q and read %d, %v", p, xwidget.FormatPounds(p), got, err)
@@ -74,7 +76,7 @@ func FuzzParsePounds(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, s string) {
 		p, err := xwidget.ParsePounds(s)
-		if err == nil && (p < 0 || p > xwidget.MaxPence) {
+		if err == nil && (p < 0 || p > mostPence) {
 			t.Errorf("%q is read as %d pence", s, p)
 		}
 	})

@@ -27,7 +27,6 @@ func TestWhatTabCannotReachIsSpoken(t *testing.T) {
 		"Information: Closed": xwidget.NewBanner(xwidget.BannerInfo, "", "Closed"),
 		"Offline: Not sent":   xwidget.NewBanner(xwidget.BannerOffline, "", "Not sent"),
 		"Removed. Ask again.": xwidget.NewEmptyState(look.IconLock, "Removed", "Ask again.", nil),
-		"Step 1 of 2: Home":   xwidget.NewStepper("Home", "Rent"),
 		"Not anonymous":       xwidget.NewInsetText("Not anonymous"),
 		"Ben Obi. Nurse":      xwidget.NewPageHeader("Ben Obi", "Nurse"),
 		"New message":         xwidget.Announced("New message", body("Hello")),

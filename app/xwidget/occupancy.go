@@ -63,15 +63,11 @@ type OccupancyCalendar struct {
 	// AnyNight lets the range hold nights that are not free, for a host who
 	// blocks and opens nights. Otherwise it stops before the first such night.
 	AnyNight bool
-	// ReadOnly shows nights without taking a range.
-	ReadOnly bool
 	// From and To are the chosen range [From, To); zero is none.
 	From, To time.Time
 	// OnRange is called when a range was set, and with two zero times when it
 	// was cleared.
 	OnRange func(from, to time.Time)
-	// OnMonth is called when another first month is shown.
-	OnMonth func(first time.Time)
 
 	cursor, anchor, over time.Time
 	dragging, shift      bool
@@ -105,9 +101,6 @@ func (c *OccupancyCalendar) ShowMonth(day time.Time) {
 		c.cursor = first
 	}
 	c.Refresh()
-	if c.OnMonth != nil {
-		c.OnMonth(first)
-	}
 }
 
 // showMonthOf scrolls by as few months as it takes to show a day.
@@ -208,8 +201,6 @@ func (c *OccupancyCalendar) Summary() string {
 		return c.describe(c.over)
 	case c.focused:
 		return c.describe(c.cursor)
-	case c.ReadOnly:
-		return ""
 	}
 	return "Select the first night and then the last, or drag across the nights."
 }

@@ -11,6 +11,7 @@ import (
 	"pgregory.net/rapid"
 
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/test/expect"
 )
 
 func december(day int) time.Time { return xwidget.Day(2026, time.December, day) }
@@ -110,7 +111,6 @@ func TestOccupancyByKeyboard(t *testing.T) {
 			c.TypedKey(key(fyne.KeyReturn))
 			c.TypedKey(key(fyne.KeyEscape))
 		}, "nothing"},
-		{"read only", func(c *xwidget.OccupancyCalendar) { c.ReadOnly = true; c.TypedKey(key(fyne.KeyReturn)) }, "nothing"},
 		{"any night, for a host", func(c *xwidget.OccupancyCalendar) {
 			c.AnyNight = true
 			shift(c, fyne.KeyDown, fyne.KeyDown)
@@ -169,15 +169,12 @@ func TestOccupancyByMouse(t *testing.T) {
 
 func TestOccupancyTurnsItsMonths(t *testing.T) {
 	c, _ := occupancy(t, 1)
-	var shown []string
-	c.OnMonth = func(first time.Time) { shown = append(shown, first.Month().String()) }
 	test.TapAt(c, fyne.NewPos(340, 10))
+	expect.Equal(t, c.Month.Month(), time.January)
 	test.TapAt(c, fyne.NewPos(10, 10))
+	expect.Equal(t, c.Month.Month(), time.December)
 	c.TypedKey(key(fyne.KeyPageUp))
-	c.TypedKey(key(fyne.KeyHome))
-	if got := strings.Join(shown, " "); got != "January December November October" && got != "January December November" {
-		t.Errorf("turned to %s", got)
-	}
+	expect.Equal(t, c.Month.Month(), time.November)
 	if !strings.HasPrefix(textOf(c), xwidget.FormatDay(c.Month)[2:]) {
 		t.Errorf("the calendar shows %q", textOf(c)[:30])
 	}

@@ -61,7 +61,7 @@ func (c *OccupancyCalendar) move(to time.Time) {
 	from := c.cursor
 	c.cursor, c.over = to, time.Time{}
 	c.showMonthOf(to)
-	if c.shift && !c.ReadOnly {
+	if c.shift {
 		if c.anchor.IsZero() {
 			c.anchor = from
 		}
@@ -74,7 +74,6 @@ func (c *OccupancyCalendar) move(to time.Time) {
 // enter sets what Shift has extended, or begins and then ends a range.
 func (c *OccupancyCalendar) enter() {
 	switch {
-	case c.ReadOnly:
 	case !c.anchor.IsZero() && !c.From.IsZero():
 		if !c.chosen(c.cursor) {
 			c.span(c.anchor, c.cursor)
@@ -111,7 +110,7 @@ func (c *OccupancyCalendar) MouseUp(*desktop.MouseEvent) {}
 // Dragged extends the range from where the drag began.
 func (c *OccupancyCalendar) Dragged(ev *fyne.DragEvent) {
 	defer fault.Recover()
-	if c.ReadOnly || c.disabled {
+	if c.disabled {
 		return
 	}
 	if !c.dragging {
@@ -154,7 +153,7 @@ func (c *OccupancyCalendar) Tapped(ev *fyne.PointEvent) {
 		return
 	}
 	night, ok := c.nightAt(ev.Position)
-	if !ok || c.ReadOnly {
+	if !ok {
 		return
 	}
 	c.cursor = night
@@ -184,7 +183,7 @@ func (c *OccupancyCalendar) MouseOut() {
 
 // Cursor returns a hand where a range can be chosen.
 func (c *OccupancyCalendar) Cursor() desktop.Cursor {
-	if c.ReadOnly || c.disabled {
+	if c.disabled {
 		return desktop.DefaultCursor
 	}
 	return desktop.PointerCursor

@@ -236,7 +236,7 @@ func (r *occupancyRenderer) Refresh() {
 	r.objects = append(r.objects, r.back, r.on, r.summary)
 	for i, k := range r.legend {
 		// Only a host is shown requests, because other people may still ask for those nights.
-		hidden := c.ReadOnly && i == len(r.legend)-1 || !c.AnyNight && legendEntries[i].background == look.ColorHeld
+		hidden := !c.AnyNight && legendEntries[i].background == look.ColorHeld
 		k.swatch.Hidden, k.words.Hidden = hidden, hidden
 		paint(k.swatch, c.themeColour(legendEntries[i].background), c.themeColour(look.ColorInputBorder), 1)
 		write(k.words, legendEntries[i].words, c.themeColour(look.ColorSecondary))
@@ -276,7 +276,7 @@ func (r *occupancyRenderer) drawNight(n nightCell, night time.Time) {
 		background, words, bold = c.themeColour(look.ColorFocus), c.themeColour(look.ColorFocusText), true
 	case night.Equal(c.Today):
 		border, width, bold = c.themeColour(look.ColorText), 2, true
-	case night.Equal(c.over) && !c.ReadOnly:
+	case night.Equal(c.over):
 		border, width = c.themeColour(look.ColorMark), 2
 	}
 	n.rect.CornerRadius = look.ControlRadius

@@ -19,6 +19,3 @@ func NewPasswordField() *TextField {
 	f.entry.Password = true
 	return f
 }
-
-// Masked reports whether the text shows as dots.
-func (f *TextField) Masked() bool { return f.entry.Password }

@@ -21,8 +21,6 @@ type Picture struct {
 	Label string
 	// Proportion is the width over the height: 4/3 when 0.
 	Proportion float32
-	// Largest is how many pixels the longer side is loaded with: 800 when 0.
-	Largest int
 
 	photos *Photos
 }
@@ -84,10 +82,7 @@ func (r *pictureRenderer) Layout(size fyne.Size) {
 }
 
 func (r *pictureRenderer) Refresh() {
-	largest := r.p.Largest
-	if largest <= 0 {
-		largest = 800
-	}
+	const largest = 800 // pixels on the longer side
 	r.thumb.paint(r.p.Theme())
 	r.thumb.show(r.p.Theme(), r.p.photos, r.p.Key, largest)
 	r.Layout(r.p.Size())

@@ -57,14 +57,11 @@ type RowList struct {
 	OnTick func(row int)
 	// OnAction is called when a row's button is clicked, or reached with the Right arrow key and pressed.
 	OnAction func(row int)
-	// Empty is shown instead of rows when there are none.
-	Empty fyne.CanvasObject
 	// NoPhotos says that no row has a photo, so the text takes their place.
 	NoPhotos bool
 
 	photos *Photos
 	list   *listView
-	body   *fyne.Container
 	item   Item
 
 	onButton bool // the keyboard is on the current row's button
@@ -100,9 +97,7 @@ func NewRowList(source ItemSource, photos *Photos) *RowList {
 		return ticks
 	}
 	photos.reload(l.list)
-	l.body = Stack(l.list.flush())
-	l.sync = func() { showRowsOr(l.body, l.Len() > 0, l.Empty) }
-	l.compose(l, l.body)
+	l.compose(l, Stack(l.list.flush()))
 	return l
 }
 
@@ -151,20 +146,5 @@ func (l *RowList) First() int { return int(l.list.GetScrollOffset() / max(1, l.l
 // ScrollToTop shows the first row.
 func (l *RowList) ScrollToTop() { l.list.ScrollToOffset(0) }
 
-// ScrollToOffset scrolls to a distance from the top.
-func (l *RowList) ScrollToOffset(offset float32) { l.list.ScrollToOffset(offset) }
-
 // FocusTarget returns the child that takes the focus.
 func (l *RowList) FocusTarget() fyne.Focusable { return l.list }
-
-// showRowsOr shows the first object of body, or empty in its place.
-func showRowsOr(body *fyne.Container, rows bool, empty fyne.CanvasObject) {
-	list := body.Objects[0]
-	body.Objects = body.Objects[:1]
-	if !rows && empty != nil {
-		list.Hide()
-		body.Objects = append(body.Objects, Middle(empty))
-		return
-	}
-	list.Show()
-}

@@ -37,9 +37,6 @@ func NewListPage(top, body fyne.CanvasObject) *Scroll {
 // ScrollToTop shows the beginning of the content.
 func (s *Scroll) ScrollToTop() { s.scroll.ScrollToTop() }
 
-// ScrollToBottom shows the end of the content.
-func (s *Scroll) ScrollToBottom() { s.scroll.ScrollToBottom() }
-
 // ScrollToOffset scrolls to a distance from the top.
 func (s *Scroll) ScrollToOffset(y float32) {
 	s.scroll.ScrollToOffset(fyne.NewPos(0, y))

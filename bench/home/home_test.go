@@ -12,7 +12,6 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/arrivals"
 	"settle.example/settle/app/ui/home"
-	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
@@ -150,7 +149,7 @@ func BenchmarkHome(b *testing.B) {
 	begun.fillRooms()
 	b.Run("commands", func(b *testing.B) { measureCommands(b, systems) })
 	for _, name := range []string{"new", "begun"} {
-		for page, route := range map[string]ui.Route{"home": ui.To(ui.PageHome), "gaps": ui.To(ui.PageArrivals), "list": standing.AllArrivals()} {
+		for page, route := range map[string]ui.Route{"home": ui.To(ui.PageHome), "gaps": ui.To(ui.PageArrivals), "list": ui.To(ui.PageArrivals).Set("show", "all")} {
 			b.Run(name+"-"+page, func(b *testing.B) { measureReload(b, systems[name], route) })
 		}
 	}
@@ -179,7 +178,7 @@ func measureReload(b *testing.B, s *system, route ui.Route) {
 	desk.Person, desk.Time = must(s.Me(b.Context())), now
 	screen := arrivals.Open(desk, s.Store, route)
 	if route.Page == ui.PageHome {
-		screen = home.New(desk, s.Store, route)
+		screen = home.New(desk, homeData{Store: s.Store}, route)
 	}
 	desk.Put(screen)
 	var times []time.Duration
@@ -191,4 +190,9 @@ func measureReload(b *testing.B, s *system, route ui.Route) {
 	}
 	slices.Sort(times)
 	b.ReportMetric(times[len(times)/2].Seconds()*1000, "p50-ms")
+}
+
+type homeData struct {
+	*sqlite.Store
+	uitest.NoFolder
 }

@@ -24,7 +24,7 @@ func BenchmarkNotes(b *testing.B) {
 	desk.Time = now
 	updater := func(s *system) func(marketplace.Command) float64 {
 		desk.Person = must(s.Me(b.Context()))
-		screen := home.New(desk, s.Store, ui.To(ui.PageHome))
+		screen := home.New(desk, homeData{Store: s.Store}, ui.To(ui.PageHome))
 		desk.Put(screen)
 		return func(change marketplace.Command) float64 {
 			must(s.Do(b.Context(), change))

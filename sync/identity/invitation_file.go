@@ -1,10 +1,6 @@
 package identity
 
-import (
-	"fmt"
-	"io"
-	"os"
-)
+import "fmt"
 
 // WriteInvitation writes a new invitation file, readable by its owner alone. It
 // never overwrites a file. It fails as FormatInvitation does, or with the disk's
@@ -18,18 +14,4 @@ func WriteInvitation(path string, i Invitation) error {
 		return fmt.Errorf("cannot save the invitation file: %w", err)
 	}
 	return nil
-}
-
-// ReadInvitation reads an invitation file; see ParseInvitation.
-func ReadInvitation(path string) (Invitation, error) {
-	f, err := os.Open(path)
-	if err != nil {
-		return Invitation{}, fmt.Errorf("cannot open the invitation file: %w", err)
-	}
-	defer func() { _ = f.Close() }()
-	text, err := io.ReadAll(io.LimitReader(f, invitationMax+1))
-	if err != nil {
-		return Invitation{}, fmt.Errorf("cannot read the invitation file: %w", err)
-	}
-	return ParseInvitation(text)
 }

@@ -51,14 +51,11 @@ func TestAnInvitationFileComesBack(t *testing.T) {
 	if info := must(os.Stat(path)); info.Mode().Perm() != 0o600 && runtime.GOOS != "windows" {
 		t.Error(info.Mode())
 	}
-	if got := must(identity.ReadInvitation(path)); !sameInvitation(got, want) {
+	if got := must(identity.ParseInvitation(must(os.ReadFile(path)))); !sameInvitation(got, want) {
 		t.Errorf("%+v", got.Addresses)
 	}
 	if err := identity.WriteInvitation(path, want); !errors.Is(err, fs.ErrExist) {
 		t.Error("it was overwritten:", err)
-	}
-	if _, err := identity.ReadInvitation(path + " too"); !errors.Is(err, fs.ErrNotExist) {
-		t.Error(err)
 	}
 	if err := identity.WriteInvitation(filepath.Join(path, "file"), want); err == nil {
 		t.Error("a file was written below a file")

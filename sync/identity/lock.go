@@ -26,9 +26,6 @@ type Lock struct {
 	open  func(ciphertext []byte) ([]byte, error)
 }
 
-// Way is how the lock protects.
-func (l Lock) Way() Way { return l.way }
-
 // WithPassphrase locks with a passphrase of 12 to 200 characters; closing with
 // another fails with ErrWeakPassphrase. An empty one is no lock.
 func WithPassphrase(passphrase string) Lock {

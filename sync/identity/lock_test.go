@@ -3,6 +3,7 @@ package identity_test
 import (
 	"bytes"
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"testing"
@@ -45,13 +46,15 @@ func TestASecretIsWhatNewSecretMade(t *testing.T) {
 }
 
 func TestAKeyFileTellsWhoseItIsUnopened(t *testing.T) {
-	for name, lock := range map[string]identity.Lock{"plain": {}, "a passphrase": identity.WithPassphrase(passphrase), "a secret": withSecret(t)} {
-		t.Run(name, func(t *testing.T) {
+	for way, lock := range map[identity.Way]identity.Lock{
+		identity.WayPlain: {}, identity.WayPassphrase: identity.WithPassphrase(passphrase), identity.WaySecret: withSecret(t),
+	} {
+		t.Run(fmt.Sprint(way), func(t *testing.T) {
 			dir, d := created(t)
 			if err := identity.Protect(dir, d, lock); err != nil {
 				t.Fatal(err)
 			}
-			if k, err := identity.Inspect(dir); err != nil || k.Device != d.ID() || k.Way != lock.Way() {
+			if k, err := identity.Inspect(dir); err != nil || k.Device != d.ID() || k.Way != way {
 				t.Fatalf("it is %+v, %v", k, err)
 			}
 		})

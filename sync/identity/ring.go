@@ -14,15 +14,6 @@ const (
 	RingRecovery    RingKind = "recovery"    // a trust's recovery key, on paper
 )
 
-// Valid reports whether k is one of the kinds above.
-func (k RingKind) Valid() bool {
-	switch k {
-	case RingPerson, RingLeads, RingCoordinator, RingGuardian, RingRecovery:
-		return true
-	}
-	return false
-}
-
 // Ring is the public side of a key that several devices share. A new key, as
 // after a removal, is a new ring of the same kind and owner.
 type Ring struct {

@@ -242,17 +242,6 @@ func TestRingKeysAreGranted(t *testing.T) {
 	}
 }
 
-func TestRingKinds(t *testing.T) {
-	for _, k := range []identity.RingKind{identity.RingPerson, identity.RingLeads, identity.RingCoordinator, identity.RingGuardian, identity.RingRecovery} {
-		if !k.Valid() {
-			t.Error(k)
-		}
-	}
-	if identity.RingKind("boss").Valid() {
-		t.Error("any word is a kind of ring")
-	}
-}
-
 func FuzzUnseal(f *testing.F) {
 	f.Add(seal(f, oplog.ClassB, map[uint]string{1: "x"}, leadKey.Recipient()).Ciphertext)
 	f.Add(seal(f, oplog.ClassLetter, nil, leadKey.Recipient()).Ciphertext)

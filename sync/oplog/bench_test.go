@@ -115,13 +115,3 @@ func BenchmarkFacts(b *testing.B) {
 		}
 	})
 }
-
-func BenchmarkVectorDigest(b *testing.B) {
-	v := oplog.VersionVector{}
-	for i := range 1000 {
-		v[oplog.DeviceID{byte(i), byte(i >> 8)}] = uint64(i + 1)
-	}
-	for range b.N {
-		v.Digest()
-	}
-}

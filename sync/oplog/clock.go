@@ -41,9 +41,6 @@ func Next(last Clock, wall time.Time) Clock {
 // Time returns the instant that c holds, to the millisecond.
 func (c Clock) Time() time.Time { return time.UnixMilli(int64(c >> counterBits)).UTC() }
 
-// Counter returns the index of c among the clocks of its millisecond.
-func (c Clock) Counter() uint16 { return uint16(c) }
-
 // Ahead reports whether c is more than FutureLimit after now: such an entry
 // stays out of fold, digest and this device's clock until its time comes.
 func Ahead(c Clock, now time.Time) bool { return c.Time().After(now.Add(FutureLimit)) }
@@ -62,9 +59,6 @@ const secondsADay = 24 * 60 * 60
 func DayOf(t time.Time) Day {
 	return Day(min(max(t.Unix()/secondsADay, 1), int64(MaxDay)))
 }
-
-// Time returns the first instant of d.
-func (d Day) Time() time.Time { return time.Unix(int64(d)*secondsADay, 0).UTC() }
 
 // Past reports whether the whole of d is over at now. Day zero is never past.
 func (d Day) Past(now time.Time) bool { return d != 0 && now.Unix()/secondsADay > int64(d) }

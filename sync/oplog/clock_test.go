@@ -70,16 +70,13 @@ func TestAhead(t *testing.T) {
 
 func TestAClockHoldsItsInstantAndCounter(t *testing.T) {
 	c := oplog.ClockAt(noon.Add(7*time.Millisecond)) + 3
-	if !c.Time().Equal(noon.Add(7*time.Millisecond)) || c.Counter() != 3 {
-		t.Fatal(c.Time(), c.Counter())
+	if !c.Time().Equal(noon.Add(7*time.Millisecond)) || uint16(c) != 3 {
+		t.Fatal(c.Time(), uint16(c))
 	}
 }
 
 func TestDays(t *testing.T) {
 	day := oplog.DayOf(noon)
-	if day.Time() != noon.Truncate(24*time.Hour) {
-		t.Fatal(day.Time())
-	}
 	tests := []struct {
 		name string
 		day  oplog.Day
@@ -100,7 +97,7 @@ func TestDays(t *testing.T) {
 	if d := oplog.DayOf(time.Unix(-1e9, 0)); d != 1 {
 		t.Error("before 1970:", d)
 	}
-	if d := oplog.DayOf(time.Date(10_000, 6, 1, 0, 0, 0, 0, time.UTC)); d != oplog.MaxDay || d.Time().Year() != 9999 {
+	if d := oplog.DayOf(time.Date(10_000, 6, 1, 0, 0, 0, 0, time.UTC)); d != oplog.MaxDay {
 		t.Error("past 9999:", d)
 	}
 }

@@ -16,7 +16,6 @@ const (
 	tagEntry   = "settle/entry/1"
 	tagPrivate = "settle/private/1"
 	tagHead    = "settle/head/1"
-	tagVector  = "settle/vector/1"
 )
 
 // DeviceID names a device: it is the device's ed25519 public key.

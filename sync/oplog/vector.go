@@ -1,7 +1,6 @@
 package oplog
 
 import (
-	"crypto/sha256"
 	"maps"
 	"slices"
 )
@@ -15,54 +14,10 @@ const vectorEntrySize = 2 + len(DeviceID{}) + 9 // at most
 // zero.
 type VersionVector map[DeviceID]uint64
 
-// Order is the result of comparing two version vectors.
-type Order int
-
-// The orders of a to b.
-const (
-	Equal      Order = iota // both hold the same
-	Less                    // b holds all of a, and more
-	Greater                 // a holds all of b, and more
-	Concurrent              // each holds something that the other lacks
-)
-
 // Range is the entries From to To, both included, of one device.
 type Range struct {
 	Device   DeviceID
 	From, To uint64
-}
-
-// Merge raises v to hold all that other holds.
-func (v VersionVector) Merge(other VersionVector) {
-	for device, seq := range other {
-		if seq > v[device] {
-			v[device] = seq
-		}
-	}
-}
-
-// Compare returns the order of v to other.
-func (v VersionVector) Compare(other VersionVector) Order {
-	less, greater := v.lacks(other), other.lacks(v)
-	switch {
-	case less && greater:
-		return Concurrent
-	case less:
-		return Less
-	case greater:
-		return Greater
-	}
-	return Equal
-}
-
-// lacks reports whether other holds an entry that v does not.
-func (v VersionVector) lacks(other VersionVector) bool {
-	for device, seq := range other {
-		if seq > v[device] {
-			return true
-		}
-	}
-	return false
 }
 
 // Missing returns what other holds and v does not, ordered by device.
@@ -136,40 +91,6 @@ func (v *VersionVector) UnmarshalBinary(data []byte) error {
 	}
 	*v = vector
 	return nil
-}
-
-// VectorDigest is a short summary of a version vector. Equal digests mean equal vectors.
-type VectorDigest struct {
-	Devices uint64 // how many devices have entries
-	Entries uint64 // how many entries there are in all
-	Hash    Hash   // SHA-256 of "settle/vector/1" ‖ the vector's encoding
-}
-
-// Digest returns the digest of v.
-func (v VersionVector) Digest() VectorDigest {
-	devices := v.devices()
-	return VectorDigest{
-		Devices: uint64(len(devices)),
-		Entries: v.Entries(),
-		Hash:    sha256.Sum256(v.append([]byte(tagVector), devices)),
-	}
-}
-
-// MarshalBinary encodes d as the CBOR array [devices, entries, hash].
-func (d VectorDigest) MarshalBinary() ([]byte, error) {
-	b := appendHead(make([]byte, 0, 56), majorArray, 3)
-	return appendBytes(appendUint(appendUint(b, d.Devices), d.Entries), d.Hash[:]), nil
-}
-
-// UnmarshalBinary reads the form of MarshalBinary.
-func (d *VectorDigest) UnmarshalBinary(data []byte) error {
-	r := reader{b: data}
-	if r.array(3) != 3 {
-		r.fail("a digest of the wrong length")
-	}
-	d.Devices, d.Entries = r.uint(), r.uint()
-	r.fixed(d.Hash[:])
-	return r.done()
 }
 
 // Held is the head of a device's log on a replica. That entry is a signed head, or the log's cut.

@@ -24,59 +24,22 @@ func anyVector() *rapid.Generator[oplog.VersionVector] {
 	})
 }
 
-func merged(a, b oplog.VersionVector) oplog.VersionVector {
-	out := maps.Clone(a)
-	out.Merge(b)
-	return out
-}
-
-func TestVectorMergeLaws(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
-		a, b, c := anyVector().Draw(t, "a"), anyVector().Draw(t, "b"), anyVector().Draw(t, "c")
-		equal := func(law string, x, y oplog.VersionVector) {
-			if x.Compare(y) != oplog.Equal || x.Digest() != y.Digest() {
-				t.Fatalf("%s: %v and %v", law, x, y)
-			}
-		}
-		equal("commutative", merged(a, b), merged(b, a))
-		equal("associative", merged(merged(a, b), c), merged(a, merged(b, c)))
-		equal("idempotent", merged(a, a), a)
-		equal("nothing is neutral", merged(a, oplog.VersionVector{}), a)
-		if o := merged(a, b).Compare(a); o != oplog.Equal && o != oplog.Greater {
-			t.Fatalf("a merge is %v to what went into it", o)
-		}
-	})
-}
-
-func TestVectorCompareAndMissingAgree(t *testing.T) {
-	mirror := map[oplog.Order]oplog.Order{
-		oplog.Equal: oplog.Equal, oplog.Less: oplog.Greater, oplog.Greater: oplog.Less, oplog.Concurrent: oplog.Concurrent,
-	}
+func TestFetchingWhatIsMissingCatchesUp(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		a, b := anyVector().Draw(t, "a"), anyVector().Draw(t, "b")
-		order := a.Compare(b)
-		if b.Compare(a) != mirror[order] {
-			t.Fatal("the order depends on the side")
-		}
-		if (order == oplog.Equal) != (a.Digest() == b.Digest()) {
-			t.Fatal("digests and order disagree")
-		}
-		missing := a.Missing(b)
-		if (len(missing) > 0) != (order == oplog.Less || order == oplog.Concurrent) {
-			t.Fatal("missing and order disagree")
-		}
-		caughtUp := maps.Clone(a)
+		missing, caughtUp := a.Missing(b), maps.Clone(a)
 		for i, r := range missing {
 			if r.From != caughtUp[r.Device]+1 || r.To < r.From || i > 0 && missing[i-1].Device.Compare(r.Device) >= 0 {
 				t.Fatalf("ranges %v", missing)
 			}
 			caughtUp[r.Device] = r.To
 		}
-		if caughtUp.Compare(merged(a, b)) != oplog.Equal {
-			t.Fatal("fetching what is missing is no merge")
-		}
-		if merged(a, b).Entries() < max(a.Entries(), b.Entries()) {
-			t.Fatal("a merge lost entries")
+		for _, v := range []oplog.VersionVector{b, caughtUp} {
+			for device := range v {
+				if caughtUp[device] != max(a[device], b[device]) {
+					t.Fatalf("%v and %v gave %v", a, b, caughtUp)
+				}
+			}
 		}
 	})
 }
@@ -92,12 +55,8 @@ func TestVectorComesBackEqual(t *testing.T) {
 			t.Fatal(err)
 		}
 		var back oplog.VersionVector
-		if err := back.UnmarshalBinary(data); err != nil || back.Compare(v) != oplog.Equal {
+		if err := back.UnmarshalBinary(data); err != nil || len(back.Missing(v))+len(v.Missing(back)) > 0 {
 			t.Fatal(back, err)
-		}
-		var digest oplog.VectorDigest
-		if err := digest.UnmarshalBinary(must(v.Digest().MarshalBinary())); err != nil || digest != v.Digest() {
-			t.Fatal(digest, err)
 		}
 	})
 }
@@ -159,17 +118,10 @@ func TestVectorIsBounded(t *testing.T) {
 func FuzzVector(f *testing.F) {
 	v := oplog.VersionVector{deviceID("a"): 7, deviceID("b"): 70_000}
 	f.Add(must(v.MarshalBinary()))
-	f.Add(must(v.Digest().MarshalBinary()))
 	f.Fuzz(func(t *testing.T, data []byte) {
 		var v oplog.VersionVector
 		if v.UnmarshalBinary(data) == nil {
 			if again := must(v.MarshalBinary()); !bytes.Equal(again, data) {
-				t.Fatalf("%x comes back as %x", data, again)
-			}
-		}
-		var d oplog.VectorDigest
-		if d.UnmarshalBinary(data) == nil {
-			if again := must(d.MarshalBinary()); !bytes.Equal(again, data) {
 				t.Fatalf("%x comes back as %x", data, again)
 			}
 		}

@@ -66,9 +66,9 @@ type vectors struct {
 		}
 	}
 	VersionVectors []struct {
-		Name          string
-		Seqs          map[string]uint64
-		Bytes, Digest hexBytes
+		Name  string
+		Seqs  map[string]uint64
+		Bytes hexBytes
 	} `json:"version_vectors"`
 }
 
@@ -190,9 +190,6 @@ func TestVectorsOfVersionVectors(t *testing.T) {
 			var got oplog.VersionVector
 			if err := got.UnmarshalBinary(v.Bytes); err != nil || !cmp.Equal(got, want) {
 				t.Error(err, cmp.Diff(got, want))
-			}
-			if digest := must(want.Digest().MarshalBinary()); !bytes.Equal(digest, v.Digest) {
-				t.Errorf("digest %x", digest)
 			}
 		})
 	}

@@ -12,8 +12,6 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-type starters = map[marketplace.ID]marketplace.Starter
-
 // leadFilter chooses one lead's arrivals.
 type leadFilter struct {
 	*xwidget.Select

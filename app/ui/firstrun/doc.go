@@ -56,16 +56,15 @@ type Backend interface {
 
 // Founding is what a person gives to found a system.
 type Founding struct {
-	System, Person, Org  string
-	Roles                marketplace.Roles
-	Rehearsal            bool
-	Recovery, Passphrase string
+	System, Person, Org string
+	Roles               marketplace.Roles
+	Rehearsal           bool
+	Passphrase          string
 
 	Board             string
 	OrgName, Postcode string // instead of Org, for an organisation that is not listed
 
-	MailDomains     string // see [marketplace.SetMailDomains]
-	RequireApproval bool   // of hosts and volunteers
+	RequireApproval bool // of hosts and volunteers
 }
 
 // Restoring is what a person gives to restore a backup.

@@ -2,14 +2,12 @@ package listing
 
 import (
 	"fmt"
-	"math"
 	"strings"
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/commute"
-	"settle.example/settle/internal/measure"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )
@@ -31,15 +29,6 @@ func PriceNote(week, average marketplace.Pence) (string, look.Tone) {
 	return fmt.Sprintf("£%s above the area average", xwidget.FormatCount(int(pounds))), look.Danger
 }
 
-// Away says how far a room is from a place. A listing's position is kept to a hundredth of a degree, so it is never
-// said more exactly than to a mile. Nothing for a negative distance.
-func Away(km float64, place string) string {
-	if km < 0 || math.IsNaN(km) || place == "" {
-		return ""
-	}
-	return About(km) + " from " + place
-}
-
 // Whereabouts gives a found room's journey to work. If nobody has checked that, it adds the distance.
 func Whereabouts(h *marketplace.RoomHit) string {
 	where := h.Outcode
@@ -50,16 +39,6 @@ func Whereabouts(h *marketplace.RoomHit) string {
 		return where
 	}
 	return h.Trip.Label() + " · " + where
-}
-
-// About rounds a distance: "About 3 miles".
-func About(km float64) string {
-	return "About " + measure.Miles(km)
-}
-
-// Kilometres returns the distance between two positions in degrees, along the ground.
-func Kilometres(lat1, lon1, lat2, lon2 float64) float64 {
-	return measure.Kilometres(lat1, lon1, lat2, lon2)
 }
 
 // Household says who lives in the home, in counts and languages; empty if neither is said.
@@ -137,12 +116,4 @@ func CapNote(basis string, area marketplace.CapArea, source string, today market
 		source = fmt.Sprintf("%d%% of rents in the area were below %s at that time. %s", area.Percentile, area.Base.Week(), marketplace.StaleNote(today, "average_age"))
 	}
 	return strings.TrimSpace("The cap is " + basis + ". " + source)
-}
-
-// WithArticle puts "a" or "an" before a noun.
-func WithArticle(noun string) string {
-	if noun != "" && strings.ContainsRune("aeiou", rune(noun[0])) {
-		return "an " + noun
-	}
-	return "a " + noun
 }

@@ -44,16 +44,12 @@ type Data interface {
 
 // Invitation is what to hand to somebody: the only copy of its secret, which no list holds.
 type Invitation struct {
-	Code    string // in one piece, for a QR code
-	Grouped string // the same in lines and groups, to read out and to type
-	Reaches int    // how many addresses are in it
-	// Save writes the one file to send, with a note at the top. If it is nil, Write is used.
+	Grouped string // the code in lines and groups, to read out and to type
+	// Save writes the one file to send, with a note at the top.
 	Save func(ctx context.Context, path, note string, progress func(done, total int)) error
 	// HasRecords says that Save includes the shared records. With a note it always does, because a new always-on
 	// computer may be replacing the only one that could be reached.
 	HasRecords bool
-	// Write writes it to a new file.
-	Write func(path string) error
 	// Bundle saves a bundle that lets whoever has the invitation join without a network, and returns a sentence on what
 	// is in it.
 	Bundle func(ctx context.Context, path string, progress func(done, total int)) (string, error)

@@ -299,7 +299,7 @@ func (s *screen) showInvitation(i Invitation, name string, until marketplace.Ins
 	save := xwidget.NewButton(xwidget.Primary, "Save the invitation", func() {
 		s.desk.Save("Save the invitation", "Invitation for "+fileWords(name)+ui.FileExtension, func(path string) {
 			s.saveFile("Saving the invitation", say, func(ctx context.Context, progress func(done, total int)) (string, error) {
-				return "Saved to " + path + ". Send this file to " + name + ", who can double-click it to join.", i.save(ctx, path, "", progress)
+				return "Saved to " + path + ". Send this file to " + name + ", who can double-click it to join.", i.Save(ctx, path, "", progress)
 			})
 		})
 	})
@@ -327,13 +327,6 @@ func (s *screen) showInvitation(i Invitation, name string, until marketplace.Ins
 
 const recordsWarning = "The file includes members’ names, listings and booking dates, so only send it to a work email " +
 	"address. Withdrawing the invitation does not erase them."
-
-func (i Invitation) save(ctx context.Context, path, note string, progress func(done, total int)) error {
-	if i.Save == nil {
-		return i.Write(path)
-	}
-	return i.Save(ctx, path, note, progress)
-}
 
 // saveFile writes in the background, and says how that ended.
 func (s *screen) saveFile(title string, say func(string), write func(context.Context, func(done, total int)) (string, error)) {

@@ -83,7 +83,7 @@ func (s *screen) saveNote(path string, say func(string)) {
 		}
 		note := fmt.Sprintf(noteForIT, me.Name, me.System, mailboxIn(words, me.Org), until.Date().Long())
 		return "Saved to " + path + ". Only send this file to your IT team, who need to use it by " + until.Date().Long() + ".",
-			i.save(ctx, path, note, progress)
+			i.Save(ctx, path, note, progress)
 	})
 }
 

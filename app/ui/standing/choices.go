@@ -7,9 +7,6 @@ import (
 	"settle.example/settle/app/xwidget"
 )
 
-// AllArrivals returns the route of the list of everybody. Arrivals without choices opens on the gaps.
-func AllArrivals() ui.Route { return ui.To(ui.PageArrivals).Set("show", "all") }
-
 // ArrivalChoices returns the tabs of the pages of Arrivals. current is "gaps", "all" or "cohort".
 func ArrivalChoices(desk ui.Desk, current string) fyne.CanvasObject {
 	if current == "all" { // one of the overview's periods

@@ -95,7 +95,7 @@ lint:
 	@scripts/deps.sh window shell
 	shellcheck -x scripts/*.sh .ci/run packaging/debian/*.p*
 	. scripts/flags.sh; tool=$$(scripts/tools.sh); "$$tool" run ./...
-	. scripts/flags.sh; scripts/deadcode.sh
+	. scripts/flags.sh; go run ./scripts/unreached
 
 vulnerabilities:
 	@scripts/deps.sh window

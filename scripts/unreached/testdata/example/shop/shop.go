@@ -1,0 +1,31 @@
+// Package shop has one name of each kind that is reached, and one that is not.
+package shop
+
+type Seller interface {
+	Sell() string
+	Refund()
+}
+
+type Stall struct{}
+
+func Open() Seller { return Stall{} }
+
+func (Stall) Sell() string { return "{{.Price}}" + sign }
+func (Stall) Refund()      {}
+func (Stall) Price() int   { return Large }
+
+type Van struct{}
+
+func (Van) Sell() string { return Slogan }
+
+const (
+	Small = iota
+	Large
+)
+
+const sign, Slogan = "Open", "Fresh"
+
+var _ = Van{}
+
+func OnlyTested()    {}
+func OnlyOnWindows() {}

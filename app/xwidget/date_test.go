@@ -34,7 +34,8 @@ func TestADateIsReadAsPeopleWriteIt(t *testing.T) {
 		{"7 dec", want, nil},
 		{"today", today, nil},
 		{"Tomorrow", today.AddDate(0, 0, 1), nil},
-		{"23 11", xwidget.Day(2027, time.November, 23), nil},
+		{"23 11", today.AddDate(0, 0, -1), nil}, // a slip, which a field with bounds refuses
+		{"1 11", xwidget.Day(2027, time.November, 1), nil},
 		{"24 11", today, nil},
 		{"29 2", xwidget.Day(2028, time.February, 29), nil},
 		{"3 sept 2026", xwidget.Day(2026, time.September, 3), nil},

@@ -3,20 +3,20 @@ package people_test
 import (
 	"testing"
 
-	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/test/smallscheme"
+	m "settle.example/settle/marketplace"
 )
 
 func TestAddingANamesakeOffersAnotherComputerInstead(t *testing.T) {
-	f := market()
-	member := &f.members[1]
-	member.Devices = f.members[0].Devices
-	d, _ := open(t, f, ui.To(ui.PagePeople))
+	s := smallscheme.New(t)
+	s.Join("Farah Khan", "RTP", m.RoleHost)
+	d := open(s, s.Founder, tabNamed("people"))
 	uitest.Press(t, d, "Add a person")
-	at[*xwidget.TextField](t, d, "Name").SetText(member.Name)
-	say(d)
-	uitest.Wants(t, lastDialog(d).Content, "already a member")
-	tap(t, lastDialog(d).Content, "Add a computer")
-	uitest.Wants(t, lastDialog(d).Content, "This invitation is for", member.Name, "Check that it is really them")
+	at[*xwidget.TextField](t, d, "Name").SetText("Farah Khan")
+	submit(d)
+	uitest.Wants(t, d.LastDialog().Content, "already a member")
+	press(t, d.LastDialog().Content, "Add a computer")
+	uitest.Wants(t, d.LastDialog().Content, "This invitation is for", "Farah Khan", "Check that it is really them")
 }

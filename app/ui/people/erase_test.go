@@ -3,47 +3,40 @@ package people_test
 import (
 	"testing"
 
-	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/people"
 	"settle.example/settle/app/ui/uitest"
-	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/held"
+	"settle.example/settle/internal/test/smallscheme"
+	"settle.example/settle/internal/test/storetest"
+	m "settle.example/settle/marketplace"
 )
 
-// withRecords is a fake that could also make a copy of someone's data.
-type withRecords struct {
-	*fake
-	recordsOnly
+func TestWhoIsOfferedACopyOfAMembersData(t *testing.T) {
+	s := smallscheme.New(t)
+	host := s.Join("Amara Obi", "RA2", m.RoleHost)
+	for label, on := range map[string]*storetest.Computer{"Save a copy of their data": s.Founder, "Save a copy of my data": host} {
+		d, sheet := openSheet(s, on, host.Person)
+		press(t, sheet, label)
+		expect.Equal(t, d.Offered, []string{"Your data in Settle.html"})
+	}
+	uitest.Lacks(t, sheetOf(s, s.Join("Owen Price", "RA2", m.RoleRegistrar), host.Person), "Save a copy")
 }
 
-// recordsOnly is nested, so that the fake's own methods come first.
-type recordsOnly struct{ held.MemberSource }
+func TestDetailsAreErased(t *testing.T) {
+	s := smallscheme.New(t)
+	amara := s.Member("Amara Obi")
+	booking := s.Book(s.Room(amara), s.Guest("Grace", 35), 35)
+	d, sheet := openSheet(s, s.Founder, amara)
+	press(t, sheet, "Erase personal details")
+	question := d.LastDialog().Content
+	uitest.Wants(t, question, "You cannot undo this", "These details will be erased from each computer", "These details will be kept",
+		"Amara Obi’s name, address, phone number and email address", "hidden until its deletion date")
+	submit(d)
+	uitest.Wants(t, question, "You cannot erase these details yet")
+	s.Do(s.Founder, m.CancelBooking{Booking: booking, Side: m.SideGuest})
+	submit(d)
+	expect.Equal(t, names(t, d), []string{"Maya Okafor (you)"})
 
-func TestWhoIsOfferedACopyOfAMembersData(t *testing.T) {
-	const colleague, oneself = 0, 5
-	for name, test := range map[string]struct {
-		roles marketplace.Roles
-		row   int
-		want  string
-	}{
-		"a coordinator":      {marketplace.RoleCoordinator, colleague, "Save a copy of their data"},
-		"a host for herself": {marketplace.RoleHost, oneself, "Save a copy of my data"},
-		"a registrar":        {marketplace.RoleRegistrar, colleague, ""},
-	} {
-		t.Run(name, func(t *testing.T) {
-			d := uitest.New(t)
-			d.Person.Roles = test.roles
-			d.Put(people.New(d, withRecords{fake: withComputers()}, ui.To(ui.PagePeople)))
-			find[*xwidget.Grid](t, d.Window().Content()).OnActivated(test.row)
-			sheet := d.Sheets[len(d.Sheets)-1].Content
-			if test.want == "" {
-				uitest.Lacks(t, sheet, "Save a copy")
-				return
-			}
-			press(t, sheet, test.want)
-			expect.Equal(t, d.Offered, []string{"Your data in Settle.html"})
-		})
-	}
+	press(t, sheetNamed(t, d, "Maya Okafor (you)"), "Erase personal details")
+	expect.Equal(t, d.LastDialog().Title, "Erase your personal details?")
+	expect.Equal(t, d.LastDialog().Verbs[1].Text, "Erase my details")
 }

@@ -5,39 +5,37 @@ import (
 
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/internal/test/smallscheme"
+	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/membermerge"
 )
 
 func TestOnlyTheirOwnLeadsAreOfferedAMerge(t *testing.T) {
-	w := newScheme(t)
-	uitest.Wants(t, sheetNamed(t, w.at(t, w.lead, tabNamed("people")), "Vik Volunteer"), "Merge with a duplicate")
-	uitest.Lacks(t, sheetNamed(t, w.at(t, w.otherLead, tabNamed("people")), "Vik Volunteer"), "Merge with a duplicate")
-	uitest.Lacks(t, sheetNamed(t, w.at(t, w.otherHost, tabNamed("people")), "Vik Volunteer"), "Merge with a duplicate")
+	s := smallscheme.New(t)
+	vik := s.Member("Vik Volunteer")
+	uitest.Wants(t, sheetOf(s, s.Join("Lena Lead", "RA2", m.RoleLead), vik), "Merge with a duplicate")
+	uitest.Lacks(t, sheetOf(s, s.Join("Omar Other", "RTP", m.RoleLead), vik), "Merge with a duplicate")
+	uitest.Lacks(t, sheetOf(s, s.Join("Abel Away", "RTP", m.RoleHost), vik), "Merge with a duplicate")
 }
 
 func TestAMergeIsUndoneFromThePersonsSheet(t *testing.T) {
-	w := newScheme(t)
-	duplicate := marketplace.DuplicateRecord{Person: marketplace.ID{7}, Name: "Victor V"}
-	w.members[len(w.members)-1].Duplicates = []marketplace.DuplicateRecord{duplicate}
-	d := w.at(t, w.lead, tabNamed("people"))
-	var done marketplace.Command
-	d.Do = func(c marketplace.Command) (marketplace.Receipt, error) {
-		done = c
-		return marketplace.Receipt{}, nil
-	}
-	sheet := sheetNamed(t, d, "Vik Volunteer")
+	s := smallscheme.New(t)
+	lead := s.Join("Lena Lead", "RA2", m.RoleLead)
+	vik, victor := add(s, "Vik Volunteer", "RA2", m.RoleVolunteer), add(s, "Victor V", "RA2", m.RoleVolunteer)
+	s.Do(lead, membermerge.Merge{Keep: vik, Duplicate: victor})
+	d, sheet := openSheet(s, lead, vik)
 	uitest.Wants(t, sheet, "Merged with Victor V")
-	tap(t, sheet, "Undo merge")
-	uitest.Wants(t, lastDialog(d).Content, "will still not be offered")
-	verbs := lastDialog(d).Verbs
-	verbs[len(verbs)-1].Do()
-	expect.Equal[marketplace.Command](t, done, membermerge.Undo{Duplicate: duplicate.Person})
+	press(t, sheet, "Undo merge")
+	uitest.Wants(t, d.LastDialog().Content, "will still not be offered")
+	submit(d)
+	expect.Equal(t, member(s, "Victor V").Person.ID, victor)
+	expect.Len(t, member(s, "Vik Volunteer").Duplicates, 0)
 }
 
 func TestMembersWhoCannotBeMergedAreNotOffered(t *testing.T) {
-	w := newScheme(t)
-	d := w.at(t, w.lead, tabNamed("people"))
-	tap(t, sheetNamed(t, d, "Vik Volunteer"), "Merge with a duplicate")
-	expect.Equal(t, lastDialog(d).Title, "There are no records that you can merge with this one")
+	s := smallscheme.New(t)
+	add(s, "Abel Away", "RTP", m.RoleVolunteer)
+	d, sheet := openSheet(s, s.Join("Lena Lead", "RA2", m.RoleLead), s.Member("Vik Volunteer"))
+	press(t, sheet, "Merge with a duplicate")
+	expect.Equal(t, d.LastDialog().Title, "There are no records that you can merge with this one")
 }

@@ -1,222 +1,154 @@
 package people_test
 
 import (
-	"context"
-	"slices"
 	"strings"
 	"testing"
 
-	"fyne.io/fyne/v2"
-
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/people"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/internal/test/smallscheme"
+	"settle.example/settle/internal/test/storetest"
+	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
 )
 
-// scheme is a system in memory with the real rules. Its founder is the coordinator.
+// scheme has a lead, and 3 members without computers: Hana Host and her room, Abel Away at another trust, and Vik Volunteer.
 type scheme struct {
-	*markettest.World
-	lead, otherLead, host, otherHost, volunteer *markettest.Device
-	members                                     []marketplace.MemberRow
-	room, guest                                 marketplace.ID
-	stays                                       []marketplace.BookingRow
+	*smallscheme.Scheme
+	lead                             *storetest.Computer
+	host, otherHost, volunteer, room m.ID
 }
 
 func newScheme(t *testing.T) *scheme {
 	t.Helper()
-	w := &scheme{World: markettest.NewWorld(t)}
-	join := func(name, org string, roles marketplace.Roles) *markettest.Device {
-		d := w.Join(name, org, roles)
-		d.DoSafetyDuties()
-		w.members = append(w.members, marketplace.MemberRow{Person: marketplace.Person{ID: d.Person, Org: org, Roles: roles}, Name: name})
-		return d
-	}
-	w.lead, w.otherLead = join("Lena Lead", "RA2", marketplace.RoleLead), join("Omar Other", "RTP", marketplace.RoleLead)
-	w.host, w.otherHost = join("Hana Host", "RA2", marketplace.RoleHost|marketplace.RoleLead), join("Abel Away", "RTP", marketplace.RoleHost)
-	w.volunteer = join("Vik Volunteer", "RA2", marketplace.RoleVolunteer)
-	w.room, w.guest = w.host.Room(), w.lead.Arrival()
+	s := smallscheme.New(t)
+	w := &scheme{lead: s.Join("Lena Lead", "RA2", m.RoleLead)}
+	w.Scheme = s.As(w.lead)
+	w.host, w.otherHost = add(s, "Hana Host", "RA2", m.RoleHost), add(s, "Abel Away", "RTP", m.RoleHost)
+	w.volunteer = add(s, "Vik Volunteer", "RA2", m.RoleVolunteer)
+	w.room = s.Room(w.host)
 	return w
 }
 
-// schemeData is the page's data on one computer.
-type schemeData struct {
-	*fake
-	safety.Source
-	guest marketplace.ID
-	stays []marketplace.BookingRow
+func (w *scheme) at(on *storetest.Computer, r ui.Route) *uitest.Desk {
+	w.T.Helper()
+	return open(w.Scheme, on, r)
 }
 
-func (d schemeData) Bookings(context.Context, marketplace.BookingFilter) ([]marketplace.BookingRow, error) {
-	return d.stays, nil
+// hostAlsoLeads gives Hana Host a computer and the role of a lead.
+func (w *scheme) hostAlsoLeads() *storetest.Computer {
+	w.T.Helper()
+	w.Do(w.Founder, m.ChangeRoles{Person: w.host, Org: "RA2", Roles: m.RoleHost | m.RoleLead})
+	return w.Invite(w.Founder, m.InvitePerson{Person: w.host})
 }
 
-func (d schemeData) Arrivals(context.Context, marketplace.ArrivalFilter) ([]marketplace.ArrivalRow, error) {
-	return []marketplace.ArrivalRow{{Arrival: d.guest, Name: "Grace Guest"}}, nil
-}
-
-func (schemeData) RoomDetail(context.Context, marketplace.ID) (d marketplace.RoomDetail, _ error) {
-	d.Title = "Quiet room"
-	return d, nil
-}
-
-// at shows a route on someone's computer, and reloads it after each command as the shell does.
-func (w *scheme) at(t *testing.T, who *markettest.Device, r ui.Route) *uitest.Desk {
-	t.Helper()
-	d := uitest.New(t)
-	d.Person.Actor, d.Time = who.View().Actor(), w.Now()
-	s := people.New(d, schemeData{&fake{members: w.members, orgs: market().orgs}, who, w.guest, w.stays}, r)
-	if r.Page == ui.PageIncident {
-		s = people.NewIncident(d, who, r)
-	}
-	d.Do = func(c marketplace.Command) (marketplace.Receipt, error) {
-		defer s.(ui.Reloader).Reload(marketplace.Change{})
-		return who.Try(c)
-	}
-	d.Put(s)
-	return d
-}
-
-func tabNamed(view string) ui.Route { return ui.To(ui.PagePeople).Set("view", view) }
-
-func (w *scheme) approval(t *testing.T, of *markettest.Device) safety.Approval {
-	t.Helper()
-	a, err := safety.ApprovalOf(w.Founder.View(), of.Person)
-	expect.NoError(t, err)
+func (w *scheme) approval(of m.ID) safety.Approval {
+	w.T.Helper()
+	a, err := safety.Read(w.T.Context(), w.Founder, safety.ApprovalOf, of)
+	expect.NoError(w.T, err)
 	return a
 }
 
 func (w *scheme) incident(kind safety.Kind) ui.Route {
-	return ui.ToID(ui.PageIncident, w.lead.Do(safety.Report{Person: w.host.Person, Kind: kind, Text: "He shouted at night."}).Began[0])
+	w.T.Helper()
+	return ui.ToID(ui.PageIncident, w.Do(w.lead, safety.Report{Person: w.host, Kind: kind, Text: "He shouted at night."}).Began[0])
 }
-
-func column(t *testing.T, d *uitest.Desk) (names []string) {
-	t.Helper()
-	grid := find[*xwidget.Grid](t, d.Page())
-	for i := range grid.Len() {
-		cells := grid.Cells(i)
-		names = append(names, cells[slices.IndexFunc(cells, func(c xwidget.Cell) bool { return c.Bold })].Text)
-	}
-	return names
-}
-
-func sheetNamed(t *testing.T, d *uitest.Desk, name string) fyne.CanvasObject {
-	t.Helper()
-	find[*xwidget.Grid](t, d.Page()).OnActivated(slices.Index(column(t, d), name))
-	return d.Sheets[len(d.Sheets)-1].Content
-}
-
-func tap(t *testing.T, o fyne.CanvasObject, label string) {
-	t.Helper()
-	b := uitest.Button(o, label)
-	if b == nil {
-		t.Fatalf("there is no button %q in:\n%s", label, uitest.Said(o))
-	}
-	b.Tapped(nil)
-}
-
-func lastDialog(d *uitest.Desk) uitest.Shown { return d.Dialogs[len(d.Dialogs)-1] }
 
 func TestOnlyLeadsAndCoordinatorsHaveTheSafetyTabs(t *testing.T) {
 	w := newScheme(t)
-	uitest.Wants(t, w.at(t, w.lead, tabNamed("people")).Page(), "Approvals")
-	uitest.Wants(t, w.at(t, w.lead, tabNamed("incidents")).Page(), "Incidents", "Stopped placements")
-	registrar := w.Join("Rex Registrar", "RA2", marketplace.RoleRegistrar)
-	uitest.Lacks(t, w.at(t, registrar, tabNamed("incidents")).Page(), "Approvals", "Incidents", "Stopped placements")
+	uitest.Wants(t, w.at(w.lead, tabNamed("people")).Page(), "Approvals")
+	uitest.Wants(t, w.at(w.lead, tabNamed("incidents")).Page(), "Incidents", "Stopped placements")
+	registrar := w.Join("Rex Registrar", "RA2", m.RoleRegistrar)
+	uitest.Lacks(t, w.at(registrar, tabNamed("incidents")).Page(), "Approvals", "Incidents", "Stopped placements")
 }
 
 func TestApprovalsListProblemsFirstAndFilter(t *testing.T) {
-	w := newScheme(t)
-	hostChecks := safety.UsualPolicy().Host
-	w.lead.Do(safety.Approve{People: []marketplace.ID{w.host.Person}, Checks: hostChecks, On: w.Today() - 700})
-	w.lead.Do(safety.Approve{People: []marketplace.ID{w.volunteer.Person}, Checks: safety.CheckIdentity})
-	all := column(t, w.at(t, w.lead, tabNamed("approvals")))
-	expect.Equal(t, all[len(all)-3:], []string{"Abel Away", "Hana Host", "Vik Volunteer"})
-	expect.Equal(t, column(t, w.at(t, w.otherLead, tabNamed("approvals")))[0], "Abel Away")
-	expect.Equal(t, column(t, w.at(t, w.lead, tabNamed("approvals").Set("show", "expiring"))), []string{"Hana Host"})
-	expect.Equal(t, column(t, w.at(t, w.lead, tabNamed("approvals").Set("show", "approved").Set("text", "vik"))), []string{"Vik Volunteer"})
-	uitest.Lacks(t, w.at(t, w.lead, tabNamed("approvals").Set("show", "waiting")).Page(), "Hana Host", "Vik Volunteer")
+	w, approvals := newScheme(t), tabNamed("approvals")
+	w.Do(w.lead, safety.Approve{People: []m.ID{w.host}, Checks: safety.UsualPolicy().Host, On: w.Today() - 700})
+	w.Do(w.lead, safety.Approve{People: []m.ID{w.volunteer}, Checks: safety.CheckIdentity})
+	expect.Equal(t, names(t, w.at(w.lead, approvals)), []string{"Maya Okafor", "Abel Away", "Hana Host", "Vik Volunteer"})
+	expect.Equal(t, names(t, w.at(w.Join("Omar Other", "RTP", m.RoleLead), approvals))[0], "Abel Away")
+	expect.Equal(t, names(t, w.at(w.lead, approvals.Set("show", "expiring"))), []string{"Hana Host"})
+	expect.Equal(t, names(t, w.at(w.lead, approvals.Set("show", "approved").Set("text", "vik"))), []string{"Vik Volunteer"})
+	expect.Equal(t, names(t, w.at(w.lead, approvals.Set("show", "waiting"))), []string{"Maya Okafor", "Abel Away"})
 }
 
 func TestNobodyIsWaitingOnceEveryoneIsApproved(t *testing.T) {
 	w := newScheme(t)
 	waiting := tabNamed("approvals").Set("show", "waiting")
-	uitest.Lacks(t, w.at(t, w.lead, waiting).Page(), "Nobody is waiting")
-	w.lead.Do(safety.Approve{
-		People: []marketplace.ID{w.Founder.Person, w.host.Person, w.volunteer.Person}, Checks: safety.UsualPolicy().Host,
-	})
-	w.otherLead.Do(safety.Approve{People: []marketplace.ID{w.otherHost.Person}, Checks: safety.UsualPolicy().Host})
-	uitest.Wants(t, w.at(t, w.lead, waiting).Page(), "Nobody is waiting for approval")
-	uitest.Wants(t, w.at(t, w.lead, waiting.Set("text", "vik")).Page(), "No people found")
+	uitest.Lacks(t, w.at(w.lead, waiting).Page(), "Nobody is waiting")
+	w.Do(w.lead, safety.Approve{People: []m.ID{w.Founder.Person, w.host, w.volunteer}, Checks: safety.UsualPolicy().Host})
+	w.Do(w.Founder, safety.Approve{People: []m.ID{w.otherHost}, Checks: safety.UsualPolicy().Host})
+	uitest.Wants(t, w.at(w.lead, waiting).Page(), "Nobody is waiting for approval")
+	uitest.Wants(t, w.at(w.lead, waiting.Set("text", "vik")).Page(), "No people found")
 }
 
 func TestSelectingEveryoneRecordsOnlyTheChecksThatEachNeeds(t *testing.T) {
 	w := newScheme(t)
-	d := w.at(t, w.host, tabNamed("approvals")) // she is also a lead
+	d := w.at(w.hostAlsoLeads(), tabNamed("approvals"))
 	find[*xwidget.CheckBox](t, d.Page()).Tapped(nil)
 	uitest.Press(t, d, "Record checks for 2 people") // the founder and Vik
-	uitest.Wants(t, lastDialog(d).Content, "only records that a check was done")
-	say(d)
-	uitest.Wants(t, lastDialog(d).Content, "Select at least 1 check")
+	uitest.Wants(t, d.LastDialog().Content, "only records that a check was done")
+	submit(d)
+	uitest.Wants(t, d.LastDialog().Content, "Select at least 1 check")
 	at[*xwidget.CheckGroup](t, d, "Which checks were done?").SetValues(safety.UsualPolicy().Host.Codes()...)
-	say(d)
-	expect.Equal(t, lastDialog(d).Closed, true)
-	expect.Equal(t, w.approval(t, w.Founder).State, safety.Approved)
-	expect.Equal(t, w.approval(t, w.volunteer).Made, []safety.MadeCheck{{Check: safety.CheckIdentity, On: w.Today()}})
-	expect.Equal(t, w.approval(t, w.host).State, safety.Waiting)
-	expect.Equal(t, w.approval(t, w.otherHost).State, safety.Waiting)
+	submit(d)
+	expect.Equal(t, d.LastDialog().Closed, true)
+	expect.Equal(t, w.approval(w.Founder.Person).State, safety.Approved)
+	expect.Equal(t, w.approval(w.volunteer).Made, []safety.MadeCheck{{Check: safety.CheckIdentity, On: w.Today()}})
+	expect.Equal(t, w.approval(w.host).State, safety.Waiting)
+	expect.Equal(t, w.approval(w.otherHost).State, safety.Waiting)
 	uitest.Lacks(t, d.Page(), "Record checks for")
 }
 
 func TestAVisitIsRecordedForOneHomeAndCanBeRemoved(t *testing.T) {
 	w := newScheme(t)
-	w.host.Room()
-	d := w.at(t, w.lead, tabNamed("approvals"))
+	w.Room(w.host)
+	d := w.at(w.lead, tabNamed("approvals"))
 	record := func(home int) {
-		tap(t, sheetNamed(t, d, "Hana Host"), "Record checks")
+		press(t, sheetNamed(t, d, "Hana Host"), "Record checks")
 		at[*xwidget.CheckGroup](t, d, "Which checks were done?").SetValues(safety.UsualPolicy().Host.Codes()...)
-		say(d)
-		uitest.Wants(t, lastDialog(d).Content, "Select a home.")
+		submit(d)
+		uitest.Wants(t, d.LastDialog().Content, "Select a home.")
 		at[*xwidget.Select](t, d, "Which home was visited?").Selected = home
-		say(d)
+		submit(d)
 	}
 	record(0)
 	uitest.Wants(t, sheetNamed(t, d, "Hana Host"), "Waiting for home visit", "Reference received", w.Today().Long())
 	record(1)
-	expect.Equal(t, w.approval(t, w.host).State, safety.Approved)
+	expect.Equal(t, w.approval(w.host).State, safety.Approved)
 
-	tap(t, sheetNamed(t, d, "Hana Host"), "Correct a mistake")
+	press(t, sheetNamed(t, d, "Hana Host"), "Correct a mistake")
 	at[*xwidget.CheckGroup](t, d, "Which checks were recorded by mistake?").SetValues("reference")
-	say(d)
+	submit(d)
 	uitest.Wants(t, d.Page(), "Waiting for reference")
 	uitest.Lacks(t, sheetNamed(t, d, "Abel Away"), "Record checks")
 }
 
 func TestACoordinatorIsToldTheEffectOfTheRules(t *testing.T) {
 	w := newScheme(t)
-	w.lead.Do(safety.Approve{People: []marketplace.ID{w.volunteer.Person}, Checks: safety.CheckIdentity})
-	uitest.Lacks(t, w.at(t, w.lead, tabNamed("approvals")).Page(), "Approval rules")
-	d := w.at(t, w.Founder, tabNamed("approvals"))
+	w.Do(w.lead, safety.Approve{People: []m.ID{w.volunteer}, Checks: safety.CheckIdentity})
+	uitest.Lacks(t, w.at(w.lead, tabNamed("approvals")).Page(), "Approval rules")
+	d := w.at(w.Founder, tabNamed("approvals"))
 	uitest.Press(t, d, "Approval rules")
-	rules := lastDialog(d).Content
+	rules := d.LastDialog().Content
 	uitest.Wants(t, rules, "3 people are not approved", "can still place")
 	find[*xwidget.CheckBox](t, rules).Tapped(nil)
 	uitest.Find(at[*xwidget.CheckGroup](t, d, "Volunteers need"), func(c *xwidget.CheckBox) bool { return c.Label == "DBS check" }).Tapped(nil)
 	uitest.Wants(t, rules, "4 people are not approved", "Nobody can be placed")
 	expect.Len(t, d.Done, 0)
-	say(d)
+	submit(d)
 	uitest.Wants(t, d.Page(), "Approval is required")
-	expect.Equal(t, w.approval(t, w.volunteer).Missing, safety.CheckDBS)
+	expect.Equal(t, w.approval(w.volunteer).Missing, safety.CheckDBS)
 }
 
 func TestAnIncidentFromReportToReopening(t *testing.T) {
 	w := newScheme(t)
-	d := w.at(t, w.Founder, w.incident(safety.KindSafety))
-	uitest.Wants(t, d.Page(), "He shouted at night.", "Needs an owner", "Settle has not told Hana Host", "Will be deleted after")
+	d := w.at(w.Founder, w.incident(safety.KindSafety))
+	uitest.Wants(t, d.Page(), "He shouted at night.", "Needs an owner", "Settle has not told Hana Host", "Will be deleted after",
+		"Correct who it is about")
 	uitest.Press(t, d, "Take incident")
 	uitest.Wants(t, d.Page(), "You own this incident.")
 
@@ -233,135 +165,136 @@ func TestAnIncidentFromReportToReopening(t *testing.T) {
 	owners := at[*xwidget.Select](t, d, "New owner")
 	expect.Equal(t, owners.Options, []xwidget.Option{{Value: w.lead.Person.String(), Label: "Lena Lead"}})
 	owners.Selected = 0
-	say(d)
+	submit(d)
 	uitest.Wants(t, d.Page(), "Lena Lead owns this incident.", "I phoned her.")
 
 	uitest.Press(t, d, "Close incident")
-	uitest.Wants(t, lastDialog(d).Content, "does not resume placements")
+	uitest.Wants(t, d.LastDialog().Content, "does not resume placements")
 	at[*xwidget.TextField](t, d, "Outcome").SetText("She has moved.")
-	say(d)
+	submit(d)
 	uitest.Wants(t, d.Page(), "She has moved.", "did not resume placements", "Resume placements")
 
 	uitest.Press(t, d, "Reopen incident")
 	at[*xwidget.TextField](t, d, "Why are you reopening it?").SetText("A second guest has called.")
-	say(d)
+	submit(d)
 	uitest.Wants(t, d.Page(), "You own this incident.", "A second guest has called.")
 }
 
 func TestOpenIncidentsComeFirst(t *testing.T) {
 	w := newScheme(t)
-	open := w.incident(safety.KindMoney)
-	w.lead.Do(safety.CloseIncident{Incident: w.incident(safety.KindBehaviour).ID, Outcome: "Settled."})
-	d := w.at(t, w.lead, tabNamed("incidents"))
-	expect.Equal(t, column(t, d), []string{"Money incident about Hana Host", "Behaviour incident about Hana Host"})
+	stillOpen := w.incident(safety.KindMoney)
+	w.Do(w.lead, safety.CloseIncident{Incident: w.incident(safety.KindBehaviour).ID, Outcome: "Settled."})
+	d := w.at(w.lead, tabNamed("incidents"))
+	expect.Equal(t, names(t, d), []string{"Money incident about Hana Host", "Behaviour incident about Hana Host"})
 	uitest.Lacks(t, d.Page(), "shouted")
-	find[*xwidget.Grid](t, d.Page()).OnActivated(0)
-	expect.Equal(t, d.Routes, []ui.Route{open})
+	activate(t, d, "Money incident about Hana Host")
+	expect.Equal(t, d.Routes, []ui.Route{stillOpen})
 }
 
 func TestAnIncidentIsRecordedAboutAnArrival(t *testing.T) {
 	w := newScheme(t)
-	d := w.at(t, w.lead, tabNamed("incidents"))
+	guest := w.Guest("Grace", 35)
+	d := w.at(w.lead, tabNamed("incidents"))
 	uitest.Press(t, d, "Report a problem")
-	say(d)
-	uitest.Wants(t, lastDialog(d).Content, "Select a person.")
+	submit(d)
+	uitest.Wants(t, d.LastDialog().Content, "Select a person.")
 	who := at[*xwidget.Lookup](t, d, "Who is it about?")
 	who.SetChosen(who.Suggest("grace")[0])
-	say(d)
+	submit(d)
 	at[*xwidget.Select](t, d, "Type of problem").SetValue("money")
 	at[*xwidget.TextField](t, d, "What happened?").SetText("The rent is late.")
-	find[*xwidget.RadioGroup](t, lastDialog(d).Content).SetValue("no") // whether she is at risk
-	say(d)
-	x, err := safety.IncidentByID(w.lead.View(), d.Routes[0].ID)
+	uitest.Choose(t, d, "No, or I am not sure") // whether she is at risk
+	submit(d)
+	x, err := safety.Read(t.Context(), w.lead, safety.IncidentByID, d.Routes[0].ID)
 	expect.NoError(t, err)
-	expect.Equal(t, x.Guests, []marketplace.ID{w.guest})
+	expect.Equal(t, x.Guests, []m.ID{guest})
 }
 
 func TestChoosingAFrightenedGuestStopsHerHost(t *testing.T) {
 	w := newScheme(t)
-	booking := w.lead.Booked(w.host, w.room, w.guest, w.Stay(1, 28))
-	w.stays = []marketplace.BookingRow{{Booking: booking, Arrival: w.guest, Guest: "Grace Guest", HostName: "Hana Host", Dates: w.Stay(1, 28)}}
-	d := w.at(t, w.lead, tabNamed("incidents"))
+	w.Book(w.room, w.Guest("Grace", 1), 1)
+	d := w.at(w.lead, tabNamed("incidents"))
 	uitest.Press(t, d, "Report a problem")
 	who := at[*xwidget.Lookup](t, d, "Who is it about?")
 	found := who.Suggest("grace")
 	expect.Len(t, found, 1)
 	expect.Contains(t, found[0].Note, "Guest of Hana Host")
 	who.SetChosen(found[0])
-	say(d)
-	uitest.Wants(t, lastDialog(d).Content, "The host or room: Hana Host", "The guest: ")
+	submit(d)
+	uitest.Wants(t, d.LastDialog().Content, "The host or room: Hana Host", "The guest: Grace Example")
 	at[*xwidget.Select](t, d, "Type of problem").SetValue("safety")
 	at[*xwidget.TextField](t, d, "What happened?").SetText("She is afraid of her host.")
-	say(d)
-	displaced, err := safety.DisplacedGuests(w.lead.View())
+	submit(d)
+	displaced, err := safety.ReadAll(t.Context(), w.lead, safety.DisplacedGuests)
 	expect.NoError(t, err)
 	expect.Len(t, displaced, 1)
 }
 
 func TestAHostWhoIsALeadSeesNothingAboutHerself(t *testing.T) {
 	w := newScheme(t)
+	hana := w.hostAlsoLeads()
 	pages := func() (said []string) {
-		for _, view := range []string{"approvals", "incidents", "stops"} {
-			said = append(said, uitest.Said(w.at(t, w.host, tabNamed(view)).Page()))
+		for _, view := range []string{"people", "approvals", "incidents", "stops"} {
+			said = append(said, uitest.Said(w.at(hana, tabNamed(view)).Page()))
 		}
-		return append(said, uitest.Said(sheetNamed(t, w.at(t, w.host, tabNamed("people")), "Hana Host")))
+		return append(said, uitest.Said(sheetOf(w.Scheme, hana, w.host)))
 	}
 	before := pages()
 	incident := w.incident(safety.KindSafety)
 	expect.Equal(t, pages(), before)
-	uitest.Lacks(t, w.at(t, w.host, incident).Page(), "shouted", "Safety", "Hana")
+	uitest.Lacks(t, w.at(hana, incident).Page(), "shouted", "Safety", "Hana")
 }
 
 func TestALeadStopsPlacementsAndACoordinatorResumesThem(t *testing.T) {
 	w := newScheme(t)
-	w.lead.Booked(w.host, w.room, w.guest, w.Stay(3, 28))
-	d := w.at(t, w.lead, tabNamed("people"))
-	tap(t, sheetNamed(t, d, "Hana Host"), "Stop placements")
-	find[*xwidget.TextField](t, lastDialog(d).Content).SetText("He shouted at night.")
-	say(d)
+	otherLead := w.Join("Omar Other", "RTP", m.RoleLead)
+	w.Book(w.room, w.Guest("Grace", 3), 3)
+	d, sheet := openSheet(w.Scheme, w.lead, w.host)
+	press(t, sheet, "Stop placements")
+	find[*xwidget.TextField](t, d.LastDialog().Content).SetText("He shouted at night.")
+	submit(d)
 
-	page := w.at(t, w.otherLead, tabNamed("stops")).Page()
-	uitest.Wants(t, page, "Hana Host", "Stopped by Lena Lead on "+w.Today().Long(), "1 guest is still")
+	page := w.at(otherLead, tabNamed("stops")).Page()
+	uitest.Wants(t, page, "Hana Host", "Stopped by Lena Lead on 5 January 2027", "1 guest is still")
 	uitest.Lacks(t, page, "shouted", "Resume placements", "View incident")
 
-	d = w.at(t, w.Founder, tabNamed("stops"))
+	d = w.at(w.Founder, tabNamed("stops"))
 	uitest.Press(t, d, "Resume placements")
-	say(d)
-	expect.Equal(t, lastDialog(d).Closed, false) // it needs a note
-	find[*xwidget.TextField](t, lastDialog(d).Content).SetText("It was a neighbour.")
-	say(d)
+	submit(d)
+	expect.Equal(t, d.LastDialog().Closed, false) // it needs a note
+	find[*xwidget.TextField](t, d.LastDialog().Content).SetText("It was a neighbour.")
+	submit(d)
 	uitest.Wants(t, d.Page(), "There are no stopped placements", "Resumed placements", "It was a neighbour.")
-	uitest.Lacks(t, w.at(t, w.lead, tabNamed("stops")).Page(), "neighbour")
+	uitest.Lacks(t, w.at(w.lead, tabNamed("stops")).Page(), "neighbour")
 }
 
 func TestACoordinatorCanSuspendRoomsThatOlderComputersStillOffer(t *testing.T) {
 	w := newScheme(t)
-	w.Join("Olga Older", "RTP", marketplace.RoleLead) // her computer has never said that it can see stops
+	w.Send(use(w.Scheme, invite(w.Scheme, "Olga Older", 0)), w.Founder) // her computer has never said that it can see stops
 	w.incident(safety.KindSafety)
-	d := w.at(t, w.Founder, tabNamed("stops"))
+	d := w.at(w.Founder, tabNamed("stops"))
 	uitest.Wants(t, d.Page(), "Some leads may not see that placements are stopped", "Olga Older")
 	d.SayYes = true
-	uitest.Press(t, d, "Suspend “Quiet room”")
+	uitest.Press(t, d, "Suspend “Spare room in Guildford”")
 	expect.Len(t, d.Asked, 1)
-	expect.Equal(t, w.Room(w.room).State, marketplace.RoomSuspended)
+	expect.Equal(t, w.Listing(w.room).StateNow, m.RoomSuspended)
 	uitest.Lacks(t, d.Page(), "Suspend “")
 }
 
 func TestAHostLeavesAnIncidentForHome(t *testing.T) {
 	w := newScheme(t)
-	d := w.at(t, w.otherHost, w.incident(safety.KindMoney))
+	d := w.at(w.Invite(w.Founder, m.InvitePerson{Person: w.otherHost}), w.incident(safety.KindMoney))
 	uitest.Press(t, d, "Home")
 	expect.Equal(t, d.Routes, []ui.Route{ui.To(ui.PageHome)})
 }
 
 func TestAHostsDrawerKeepsRareActionsUnderMore(t *testing.T) {
 	w := newScheme(t)
-	d := w.at(t, w.lead, ui.To(ui.PagePeople).SetID("person", w.host.Person))
+	sheet := sheetOf(w.Scheme, w.lead, w.host)
 	var shown []string
-	for _, b := range uitest.All[*xwidget.Button](d.Sheets[0].Content) {
+	for _, b := range uitest.All[*xwidget.Button](sheet) {
 		shown = append(shown, b.Text)
 	}
-	shown = slices.DeleteFunc(shown, func(label string) bool { return label == "Edit contact details" })
-	expect.Equal(t, shown, []string{"Record checks", "Report a problem", "Stop placements", "More"})
-	uitest.Wants(t, d.Sheets[0].Content, "Thank them for offering", "Merge with a duplicate")
+	expect.Equal(t, shown, []string{"Record checks", "Edit contact details", "Report a problem", "Stop placements", "More"})
+	uitest.Wants(t, sheet, "Thank them for offering", "Merge with a duplicate")
 }

@@ -1,0 +1,35 @@
+package smallscheme
+
+import (
+	"time"
+
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/storetest"
+	m "settle.example/settle/marketplace"
+)
+
+// Unshared runs a command that the other computers only hear of when they next share.
+func (s *Scheme) Unshared(on *storetest.Computer, c m.Command) m.Receipt {
+	s.T.Helper()
+	s.Now = s.Now.Add(s.Tick)
+	receipt, err := on.Do(s.T.Context(), c)
+	expect.NoError(s.T, err)
+	return receipt
+}
+
+// DoubleBook lets the founder take over a room's calendar and accept a request, and then shares. A request for the same
+// nights that the host has accepted [Scheme.Unshared] becomes a conflict.
+func (s *Scheme) DoubleBook(room, request m.ID) {
+	s.T.Helper()
+	s.Unshared(s.Founder, m.TakeKeeper{Room: room})
+	s.Do(s.Founder, m.AcceptBooking{Booking: request, Via: m.ViaPhone})
+}
+
+// RejectChanges adds a host, whose computer adds a home after it has been removed. That gives 2 rejected changes.
+func (s *Scheme) RejectChanges(name string) {
+	s.T.Helper()
+	host := s.Join(name, s.Founder.Org, m.RoleHost)
+	s.Unshared(s.Founder, m.RevokeDevice{Device: host.Store.Device(), Reason: m.ReasonLost})
+	s.Now = s.Now.Add(time.Hour)
+	s.Do(host, m.AddHome{LodgerLimit: 2, Address: "9 Mill Lane, Guildford GU2 7XX"})
+}

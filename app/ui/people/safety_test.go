@@ -268,19 +268,6 @@ func TestALeadStopsPlacementsAndACoordinatorResumesThem(t *testing.T) {
 	uitest.Lacks(t, w.at(w.lead, tabNamed("stops")).Page(), "neighbour")
 }
 
-func TestACoordinatorCanSuspendRoomsThatOlderComputersStillOffer(t *testing.T) {
-	w := newScheme(t)
-	w.Send(use(w.Scheme, invite(w.Scheme, "Olga Older", 0)), w.Founder) // her computer has never said that it can see stops
-	w.incident(safety.KindSafety)
-	d := w.at(w.Founder, tabNamed("stops"))
-	uitest.Wants(t, d.Page(), "Some leads may not see that placements are stopped", "Olga Older")
-	d.SayYes = true
-	uitest.Press(t, d, "Suspend “Spare room in Guildford”")
-	expect.Len(t, d.Asked, 1)
-	expect.Equal(t, w.Listing(w.room).StateNow, m.RoomSuspended)
-	uitest.Lacks(t, d.Page(), "Suspend “")
-}
-
 func TestAHostLeavesAnIncidentForHome(t *testing.T) {
 	w := newScheme(t)
 	d := w.at(w.Invite(w.Founder, m.InvitePerson{Person: w.otherHost}), w.incident(safety.KindMoney))

@@ -10,24 +10,28 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/smallscheme"
+	"settle.example/settle/internal/test/storetest"
 	m "settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/safety"
 )
 
-// stay is a confirmed booking, and a desk on which commands really run.
+// stay is a confirmed booking with a host who has no computer, and the desk of the guest's lead.
 type stay struct {
 	*uitest.Desk
-	lead, host    *markettest.Device
-	room, booking m.ID
+	scheme              *smallscheme.Scheme
+	lead                *storetest.Computer
+	host, room, booking m.ID
 }
 
 func newStay(t *testing.T) *stay {
-	w := markettest.NewWorld(t)
-	s := &stay{Desk: uitest.New(t), lead: w.Join("Lea Lead", "RA2", m.RoleLead), host: w.Join("Hana Host", "RA2", m.RoleHost)}
-	s.room = s.host.Room()
-	s.booking = s.lead.Booked(s.host, s.room, s.lead.Arrival(), w.Stay(35, 28))
-	s.Do = s.lead.Try
+	t.Helper()
+	scheme := smallscheme.New(t)
+	s := &stay{lead: scheme.Join("Lea Lead", "RA2", m.RoleLead), host: scheme.Member("Hana Host")}
+	s.scheme, s.room = scheme.As(s.lead), scheme.Room(s.host)
+	s.booking = s.scheme.Book(s.room, s.scheme.Guest("Ada", 35), 35)
+	s.Desk = scheme.Desk(s.lead)
+	t.Cleanup(func() { expect.Len(t, s.Failed, 0) })
 	return s
 }
 
@@ -37,9 +41,9 @@ func (s *stay) submit() { s.dialog().Verbs[len(s.dialog().Verbs)-1].Do() }
 
 func input[W fyne.CanvasObject](s *stay, n int) W { return uitest.All[W](s.dialog().Content)[n] }
 
-func read[A any](t *testing.T, d *markettest.Device, query func(m.View) (A, error)) A {
+func read[A any](t *testing.T, on *storetest.Computer, query func(m.View) (A, error)) A {
 	t.Helper()
-	answer, err := query(d.View())
+	answer, err := safety.ReadAll(t.Context(), on, query)
 	expect.NoError(t, err)
 	return answer
 }
@@ -80,9 +84,15 @@ func TestAnIncidentAboutTheGuestStopsNobody(t *testing.T) {
 
 func TestAHostReportsAProblem(t *testing.T) {
 	s := newStay(t)
-	safetyforms.Report(s, s.host, safety.Report{Booking: s.booking}, nil)
+	host := s.scheme.Invite(s.scheme.Founder, m.InvitePerson{Person: s.host})
+	s.Desk = s.scheme.Desk(host)
+	safetyforms.Report(s, host, safety.Report{Booking: s.booking}, nil)
 	expect.Equal(t, s.dialog().Title, "Report a problem")
 	uitest.Lacks(t, s.dialog().Content, "Who is it about?", "placements")
+	input[*xwidget.Select](s, 0).SetValue(string(safety.KindMoney))
+	input[*xwidget.TextField](s, 0).SetText("The rent is late.")
+	uitest.Answer(t, s.Desk, "Send report")
+	expect.Equal(t, read(t, s.lead, safety.Incidents)[0].Text, "The rent is late.")
 }
 
 func TestAStopNeedsNoReason(t *testing.T) {
@@ -111,16 +121,24 @@ func TestNotFeelingSafeSaysWhatHappensNext(t *testing.T) {
 
 func TestASharedRoomAsksWhichGuest(t *testing.T) {
 	s := newStay(t)
-	second := m.ID{2}
-	s.Do = nil
-	guests := []xwidget.Option{{Value: m.ID{1}.String(), Label: "Ada"}, {Value: second.String(), Label: "Bola"}}
-	safetyforms.Ask(s, s.lead, safety.Answers{Booking: s.booking, From: m.SideGuest}, guests)
+	scheme := s.scheme
+	twin := scheme.Room(scheme.Member("Tess Host"), func(c *m.ListRoom) { c.Facts.Guests, c.Facts.Bed = 2, m.BedTwin })
+	first, second := scheme.Guest("Bola", 35), scheme.Guest("Chi", 35)
+	nights := m.Range{From: scheme.Today() + 35, To: scheme.Today() + 63}
+	shared := scheme.Do(s.lead, m.RequestBooking{Room: twin, Arrivals: []m.ID{first, second}, Dates: nights}).Began[0]
+	scheme.Do(scheme.Founder, m.AcceptBooking{Booking: shared, Via: m.ViaPhone})
+	scheme.Do(s.lead, m.ConfirmBooking{Booking: shared})
+
+	guests := []xwidget.Option{{Value: first.String(), Label: "Bola"}, {Value: second.String(), Label: "Chi"}}
+	safetyforms.Ask(s, s.lead, safety.Answers{Booking: shared, From: m.SideGuest}, guests)
 	input[*xwidget.RadioGroup](s, 0).SetValue("yes")
 	s.submit()
+	uitest.Wants(t, s.dialog().Content, "Select the guest who is answering.")
 	expect.Len(t, s.Done, 0)
-	input[*xwidget.Select](s, 0).SetValue(second.String())
+	uitest.Choose(t, s.Desk, "Chi")
 	s.submit()
-	expect.Equal(t, s.Done, []m.Command{safety.Answers{Booking: s.booking, From: m.SideGuest, Guest: second, Safe: m.WishYes}})
+	expect.Equal(t, s.Done, []m.Command{safety.Answers{Booking: shared, From: m.SideGuest, Guest: second, Safe: m.WishYes}})
+	expect.Equal(t, s.Toasts, []string{"The answers have been saved."})
 }
 
 func TestALongReportShowsOnlyItsStart(t *testing.T) {
@@ -135,7 +153,7 @@ func TestALongReportShowsOnlyItsStart(t *testing.T) {
 func TestAReportOnAGuestAsksWhetherSheIsAtRisk(t *testing.T) {
 	for _, answer := range []string{"yes", "no"} {
 		s := newStay(t)
-		safetyforms.Report(s, s.lead, safety.Report{Person: s.lead.Arrival(), Kind: safety.KindSafety, Text: "Threats."}, nil)
+		safetyforms.Report(s, s.lead, safety.Report{Person: s.scheme.Guest("Bola", 35), Kind: safety.KindSafety, Text: "Threats."}, nil)
 		s.submit()
 		uitest.Wants(t, s.dialog().Content, "Select whether they are the person at risk")
 		expect.Len(t, read(t, s.lead, safety.Incidents), 0)

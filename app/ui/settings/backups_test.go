@@ -4,8 +4,6 @@ import (
 	"context"
 	"testing"
 
-	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/settings"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/feature/backupplan"
 	"settle.example/settle/internal/test/expect"
@@ -21,8 +19,8 @@ func (m *machine) UseBackupFolder(_ context.Context, folder string) error {
 }
 
 func TestFailingBackupsCanBeRetriedOrStopped(t *testing.T) {
-	desk, b := uitest.New(t), &machine{plan: backupplan.Plan{Folder: "H:", Problem: "The folder is missing."}}
-	desk.Put(settings.New(desk, data{}, b, ui.To(ui.PageSettings)))
+	b := &machine{plan: backupplan.Plan{Folder: "H:", Problem: "The folder is missing."}}
+	desk := showMachine(t, b)
 	uitest.Wants(t, desk.Page(), "The folder is missing.")
 	uitest.Press(t, desk, "Try again")
 	expect.Equal(t, b.plan, backupplan.Plan{Folder: "H:"})

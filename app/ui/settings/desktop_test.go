@@ -6,47 +6,33 @@ import (
 	"path/filepath"
 	"testing"
 
-	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/settings"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
 )
 
-type desktop struct {
-	machine
-	on, hasTray bool
-}
+func (m *machine) StartsAtLogOn() (on, hasTray bool) { return m.startsAtLogOn, m.hasTray }
 
-func (d *desktop) StartsAtLogOn() (on, hasTray bool) { return d.on, d.hasTray }
-
-func (d *desktop) SetStartAtLogOn(on bool) error {
-	if d.err == nil {
-		d.on = on
+func (m *machine) SetStartAtLogOn(on bool) error {
+	if m.err == nil {
+		m.startsAtLogOn = on
 	}
-	return d.err
+	return m.err
 }
 
-func (d *desktop) WriteLog(w io.Writer) error {
+func (m *machine) WriteLog(w io.Writer) error {
 	_, err := io.WriteString(w, "the log")
 	return err
 }
 
-func showMachine(t *testing.T, m settings.Machine) *uitest.Desk {
-	t.Helper()
-	desk := uitest.New(t)
-	desk.Put(settings.New(desk, data{}, m, ui.To(ui.PageSettings)))
-	return desk
-}
-
 func TestTheBoxShowsWhatReallyStartsAtLogOn(t *testing.T) {
-	d := &desktop{hasTray: true}
+	d := &machine{hasTray: true}
 	desk := showMachine(t, d)
 	box := uitest.All[*xwidget.CheckBox](desk.Page())[0]
 	expect.Equal(t, box.Checked, false)
 	box.Tapped(nil)
-	expect.Equal(t, d.on, true)
+	expect.Equal(t, d.startsAtLogOn, true)
 	uitest.Wants(t, desk.Page(), "keeps running after you close its window")
 
 	d.err, d.hasTray = marketplace.Errorf(marketplace.Unavailable, "Not allowed."), false
@@ -56,7 +42,7 @@ func TestTheBoxShowsWhatReallyStartsAtLogOn(t *testing.T) {
 }
 
 func TestTheLogIsSavedWhereThePersonChose(t *testing.T) {
-	desk := showMachine(t, &desktop{})
+	desk := showMachine(t, &machine{})
 	desk.Pick = filepath.Join(t.TempDir(), "log.txt")
 	uitest.Press(t, desk, "Save the log")
 	got, err := os.ReadFile(desk.Pick)

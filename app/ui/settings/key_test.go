@@ -4,14 +4,15 @@ import (
 	"strings"
 	"testing"
 
-	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/settings"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/marketplace"
 )
 
 func TestThePageSaysHonestlyHowTheKeyIsKept(t *testing.T) {
+	s := smallscheme.New(t)
 	for name, c := range map[string]struct {
 		kept  settings.KeyKept
 		words string
@@ -21,9 +22,7 @@ func TestThePageSaysHonestlyHowTheKeyIsKept(t *testing.T) {
 		"a passphrase": {settings.KeyUnderPassphrase, "which Settle asks for"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			desk := uitest.New(t)
-			desk.Put(settings.New(desk, data{}, &machine{kept: c.kept}, ui.To(ui.PageSettings)))
-			uitest.Wants(t, desk.Page(), c.words)
+			uitest.Wants(t, show(s, s.Founder, &machine{kept: c.kept}).Page(), c.words)
 		})
 	}
 }
@@ -41,8 +40,8 @@ func fill(t *testing.T, desk *uitest.Desk, first, again string) uitest.Shown {
 }
 
 func TestAPassphraseIsSetOnceItIsTypedTwice(t *testing.T) {
-	desk, m := uitest.New(t), &machine{}
-	desk.Put(settings.New(desk, data{}, m, ui.To(ui.PageSettings)))
+	m := &machine{}
+	desk := showMachine(t, m)
 	uitest.Press(t, desk, "Set a passphrase")
 	fill(t, desk, "", "")
 	fill(t, desk, "four words that last", "four words that lost")
@@ -65,8 +64,8 @@ func TestAPassphraseIsSetOnceItIsTypedTwice(t *testing.T) {
 }
 
 func TestANewKeyIsMadeOnlyWhenOneSaysSo(t *testing.T) {
-	desk, m := uitest.New(t), &machine{}
-	desk.Put(settings.New(desk, data{}, m, ui.To(ui.PageSettings)))
+	m := &machine{}
+	desk := showMachine(t, m)
 	uitest.Press(t, desk, "Create a new key")
 	if m.renewed != 0 {
 		t.Fatal("it did not wait for an answer")
@@ -84,8 +83,7 @@ func TestANewKeyIsMadeOnlyWhenOneSaysSo(t *testing.T) {
 }
 
 func TestTheSourcesAreTextAndNotMarkdown(t *testing.T) {
-	desk := uitest.New(t)
-	desk.Put(settings.New(desk, data{}, &machine{}, ui.To(ui.PageSettings)))
+	desk := showMachine(t, &machine{})
 	uitest.Press(t, desk, "View sources")
 	var headings int
 	uitest.Find(desk.Sheets[0].Content, func(x *xwidget.Text) bool {

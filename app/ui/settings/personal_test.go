@@ -1,28 +1,36 @@
 package settings_test
 
 import (
-	"context"
+	"os"
+	"path/filepath"
 	"testing"
 
-	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/settings"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/held"
 )
 
-type withRecords struct{ held.MemberSource }
-
-func (withRecords) Audit(context.Context) ([]marketplace.AuditRow, error) { return nil, nil }
-
 func TestAHostCanCopyAndEraseHerOwnDetails(t *testing.T) {
-	desk := uitest.New(t)
-	desk.Person.Roles = marketplace.RoleHost
-	desk.Put(settings.New(desk, withRecords{}, &desktop{}, ui.To(ui.PageSettings)))
+	s := smallscheme.New(t)
+	host := s.Join("Hana Host", "RA2", marketplace.RoleHost)
+	s.Do(host, marketplace.SetContact{Email: new("hana@example.org")})
+	desk := show(s, host, &machine{})
+	uitest.Lacks(t, desk.Page(), "Export all records")
+	desk.Pick = filepath.Join(t.TempDir(), "copy.html")
 	uitest.Press(t, desk, "Save a copy of my data")
 	expect.Equal(t, desk.Offered, []string{"Your data in Settle.html"})
+	saved, err := os.ReadFile(desk.Pick)
+	expect.NoError(t, err)
+	expect.Contains(t, string(saved), "hana@example.org")
+
 	uitest.Press(t, desk, "Erase personal details")
-	desk.Dialogs[0].Verbs[1].Do()
-	expect.Equal[any](t, desk.Done[0], marketplace.ErasePerson{Person: desk.Person.Person})
+	uitest.Answer(t, desk, "Erase my details")
+	expect.Len(t, desk.Failed, 0)
+	contact, err := s.Founder.Contact(t.Context(), host.Person)
+	expect.NoError(t, err)
+	expect.Equal(t, contact.Email, "")
+	me, err := host.Me(t.Context())
+	expect.NoError(t, err)
+	expect.Equal(t, me.Name, "")
 }

@@ -10,7 +10,8 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/backupplan"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/internal/test/smallscheme"
+	"settle.example/settle/internal/test/storetest"
 )
 
 type machine struct {
@@ -24,6 +25,8 @@ type machine struct {
 	set     []string
 	renewed int
 	err     error
+
+	startsAtLogOn, hasTray bool
 }
 
 func (m *machine) Folder() string  { return "/home/mo/.local/share/settle" }
@@ -54,14 +57,28 @@ func (m *machine) Check(context.Context, func(done, total int)) (int, []string, 
 	return 4217, m.damaged, nil
 }
 
-type data []marketplace.AuditRow
+// show opens the page on someone's computer.
+func show(s *smallscheme.Scheme, on *storetest.Computer, m *machine) *uitest.Desk {
+	s.T.Helper()
+	desk := s.Desk(on)
+	desk.Put(settings.New(desk, on.Store, m, ui.To(ui.PageSettings)))
+	return desk
+}
 
-func (d data) Audit(context.Context) ([]marketplace.AuditRow, error) { return d, nil }
+// showMachine opens the page for the founder of a new scheme.
+func showMachine(t *testing.T, m *machine) *uitest.Desk {
+	t.Helper()
+	s := smallscheme.New(t)
+	return show(s, s.Founder, m)
+}
 
 func TestTheCheckSaysThatAllIsWellOrWhatIsDamaged(t *testing.T) {
-	desk, m := uitest.New(t), &machine{left: "/home/mo/.local/share/settle/recovery.txt"}
-	uitest.Shot(t, desk, "settings", settings.New(desk, data{{Verdict: marketplace.Verdict{Outcome: marketplace.Void}}}, m, ui.To(ui.PageSettings)))
-	uitest.Wants(t, desk.Page(), "Not all changes have been applied. 1 change is recorded as rejected.")
+	s, m := smallscheme.New(t), &machine{left: "/home/mo/.local/share/settle/recovery.txt"}
+	uitest.Wants(t, show(s, s.Founder, m).Page(), "All changes have been applied.")
+	s.RejectChanges("Ann Lee")
+	desk := show(s, s.Founder, m)
+	uitest.Picture(t, desk, "settings")
+	uitest.Wants(t, desk.Page(), "Not all changes have been applied. 2 changes are recorded as rejected.")
 	uitest.Press(t, desk, "Check now")
 	uitest.Wants(t, desk.Page(), "No problems found. Changes checked: 4217.")
 	m.damaged = []string{"An entry of 3 October 2026 was changed after it was signed."}
@@ -70,9 +87,9 @@ func TestTheCheckSaysThatAllIsWellOrWhatIsDamaged(t *testing.T) {
 }
 
 func TestABackupGoesWhereThePersonChose(t *testing.T) {
-	desk, m := uitest.New(t), &machine{}
+	m := &machine{}
+	desk := showMachine(t, m)
 	desk.Pick = filepath.Join(t.TempDir(), "b.db")
-	desk.Put(settings.New(desk, data{}, m, ui.To(ui.PageSettings)))
 	uitest.Press(t, desk, "Back up now")
 	if len(m.backups) != 1 || m.backups[0] != desk.Pick || len(desk.Toasts) != 1 {
 		t.Fatalf("backups %v, toasts %v", m.backups, desk.Toasts)
@@ -80,8 +97,7 @@ func TestABackupGoesWhereThePersonChose(t *testing.T) {
 }
 
 func TestTheThemeIsKept(t *testing.T) {
-	desk := uitest.New(t)
-	desk.Put(settings.New(desk, data{}, &machine{}, ui.To(ui.PageSettings)))
+	desk := showMachine(t, &machine{})
 	group := uitest.Find(desk.Window().Content(), func(*xwidget.RadioGroup) bool { return true })
 	group.OnChanged(xwidget.Option{Value: "dark"})
 	if desk.Prefs[ui.SettingTheme] != "dark" {

@@ -1,10 +1,7 @@
 package capscreen_test
 
 import (
-	"cmp"
 	"context"
-	"fmt"
-	"math"
 	"os"
 	"path/filepath"
 	"slices"
@@ -20,91 +17,104 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/smallscheme"
+	"settle.example/settle/internal/test/storetest"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/region"
+	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/rents"
+	"settle.example/settle/marketplace/sqlite"
 )
 
-// fake is policies and live rooms.
-type fake struct {
-	policies []marketplace.CapPolicy
-	rooms    []marketplace.RoomRow
-	asked    int
-	err      error
-	roomsErr error
-}
+const frozenSource = "Local Housing Allowance, shared accommodation rate (Valuation Office Agency and DWP), times median over " +
+	"30th percentile of the 2020 list of rents: an estimate."
 
-func (f *fake) CapPolicies(context.Context) ([]marketplace.CapPolicy, error) {
-	return f.policies, f.err
-}
-
-func (f *fake) CapPreview(_ context.Context, percent int, areas []marketplace.CapArea) (marketplace.CapPreview, error) {
-	f.asked++
-	p := marketplace.CapPreview{Live: len(f.rooms)}
-	for _, a := range areas {
-		n := 0
-		for _, r := range f.rooms {
-			if r.Area == a.Area && r.Week > a.Average*marketplace.Pence(percent)/100 {
-				n++
-			}
-		}
-		if n > 0 {
-			p.Over += n
-			p.In = append(p.In, marketplace.AreaCount{Area: a.Area, Rooms: n})
-		}
-	}
-	slices.SortFunc(p.In, func(a, b marketplace.AreaCount) int { return cmp.Compare(b.Rooms, a.Rooms) })
-	return p, f.roomsErr
-}
-
-var founded = marketplace.NewDate(2026, time.November, 1)
-
-// policy is a version with the averages of the reference data.
-func policy(t *testing.T, seq uint64, percent int, from marketplace.Date) marketplace.CapPolicy {
+// frozenCap is a version whose averages rest on the frozen allowance.
+func frozenCap(t *testing.T, percent int, from marketplace.Date) marketplace.SetCap {
 	t.Helper()
 	ref, err := assets.Builtin()
-	if err != nil {
-		t.Fatal(err)
-	}
-	p := marketplace.CapPolicy{
-		Cap: marketplace.Cap{Ref: marketplace.Ref{Seq: seq}, Percent: percent, From: from, Areas: map[string]marketplace.CapArea{}},
-		By:  "Siân Rees", At: marketplace.InstantOf(time.Date(2026, 11, 1, 9, 0, 0, 0, time.UTC)),
-		Source: "Local Housing Allowance, shared accommodation rate (Valuation Office Agency and DWP), times median over 30th percentile of the 2020 list of rents: an estimate.",
-	}
-	for _, area := range ref.Areas() {
-		a, ok := ref.AreaRent(area, marketplace.NewDate(2025, time.April, 1).Time()) // the frozen allowance
-		if !ok {
-			continue
-		}
-		p.Areas[area] = marketplace.CapArea{
-			Area: area, Average: marketplace.Pence(a.AverageWeekPence), Base: marketplace.Pence(a.LHAWeekPence), Percentile: a.Percentile,
-			Sample: a.SampleSize, Effective: marketplace.NewDate(a.From.Date()), Factor: int(math.Round(a.Factor * 10000)),
-		}
-	}
-	return p
+	expect.NoError(t, err)
+	areas := rents.FirstCap(ref, marketplace.NewDate(2025, time.April, 1)).Areas
+	return marketplace.SetCap{Percent: percent, From: from, Areas: areas, Source: frozenSource}
 }
 
-// market is a cap in force, one to come and one before, with 1,205 live rooms.
-func market(t *testing.T) *fake {
-	next, now, before := policy(t, 3, 85, marketplace.NewDate(2027, time.April, 1)), policy(t, 2, 90, founded), policy(t, 1, 95, marketplace.NewDate(2025, time.April, 1))
-	now.Now, now.Over = true, 4
-	f := &fake{policies: []marketplace.CapPolicy{next, now, before}}
-	for i := range 1205 {
-		area := "Guildford"
-		if i%5 == 0 {
-			area = "Walton"
-		}
-		f.rooms = append(f.rooms, marketplace.RoomRow{Area: area, Week: marketplace.Pence(9000 + 3*i), State: marketplace.RoomLive})
-	}
-	return f
-}
-
-func open(t *testing.T, f *fake) (*uitest.Desk, ui.Screen) {
+// withCaps is a scheme whose cap is 90% today, and 85% from April.
+func withCaps(t *testing.T) *smallscheme.Scheme {
 	t.Helper()
-	d := uitest.New(t)
-	s := capscreen.New(d, f, ui.To(ui.PageCap))
-	d.Put(s)
-	return d, s
+	s := smallscheme.New(t)
+	setCaps(s)
+	return s
+}
+
+func setCaps(s *smallscheme.Scheme) {
+	s.T.Helper()
+	s.Do(s.Founder, frozenCap(s.T, 90, s.Today()))
+	s.Do(s.Founder, frozenCap(s.T, 85, marketplace.NewDate(2027, time.April, 1)))
+}
+
+// withRooms is [withCaps] with 4 live rooms. They were listed under a cap of 100%, and one is over today's.
+func withRooms(t *testing.T) *smallscheme.Scheme {
+	t.Helper()
+	s := smallscheme.New(t)
+	s.Do(s.Founder, frozenCap(t, 100, s.Today()))
+	host := s.Member("Hana Host")
+	for _, week := range []marketplace.Pence{90_00, 110_00, 125_00} {
+		s.Room(host, func(c *marketplace.ListRoom) { c.Week = week })
+	}
+	s.Room(host, func(c *marketplace.ListRoom) { c.Facts.Outcode, c.Facts.Area, c.Week = "KT12", "Walton", 130_00 })
+	setCaps(s)
+	return s
+}
+
+// withoutCap is a scheme that was set up with no cap.
+func withoutCap(t *testing.T) *smallscheme.Scheme {
+	t.Helper()
+	w := &storetest.World{T: t, Now: time.Date(2027, 1, 5, 4, 0, 0, 0, time.UTC), Tick: time.Second}
+	f := markettest.Founding(marketplace.DateOf(w.Now))
+	founding := sqlite.Founding{System: f.System, Person: f.Person, Org: f.Org, Roles: f.Roles, Rehearsal: true, Orgs: f.Orgs}
+	return &smallscheme.Scheme{World: w, Founder: w.Add(sqlite.Found(t.Context(), t.TempDir(), founding, w.Options()))}
+}
+
+// capOn reads the version that applies on a day.
+func capOn(s *smallscheme.Scheme, day marketplace.Date) marketplace.CapPolicy {
+	s.T.Helper()
+	all, err := s.Founder.CapPolicies(s.T.Context())
+	expect.NoError(s.T, err)
+	all = slices.DeleteFunc(all, func(p marketplace.CapPolicy) bool { return p.From > day })
+	expect.AtLeast(s.T, len(all), 1)
+	return all[0]
+}
+
+// watched counts the previews of a real store, and can fail.
+type watched struct {
+	*sqlite.Store
+	previews                  int
+	policiesError, roomsError error
+}
+
+func (w *watched) CapPolicies(ctx context.Context) ([]marketplace.CapPolicy, error) {
+	if w.policiesError != nil {
+		return nil, w.policiesError
+	}
+	return w.Store.CapPolicies(ctx)
+}
+
+func (w *watched) RoomsOver(ctx context.Context, next marketplace.SetCap) (marketplace.CapPreview, error) {
+	w.previews++
+	if w.roomsError != nil {
+		return marketplace.CapPreview{}, w.roomsError
+	}
+	return w.Store.RoomsOver(ctx, next)
+}
+
+// open shows the page to the founder.
+func open(s *smallscheme.Scheme) *uitest.Desk {
+	s.T.Helper()
+	return openWith(s.Desk(s.Founder), s.Founder.Store, ui.To(ui.PageCap))
+}
+
+func openWith(d *uitest.Desk, data capscreen.Data, r ui.Route) *uitest.Desk {
+	d.Put(capscreen.New(d, data, r))
+	return d
 }
 
 func in[W fyne.CanvasObject](t *testing.T, o fyne.CanvasObject) W {
@@ -124,9 +134,9 @@ func (b beside) Content() fyne.CanvasObject {
 }
 
 func TestPictures(t *testing.T) {
-	d := uitest.New(t)
-	uitest.Shot(t, d, "cap", beside{capscreen.New(d, market(t), ui.To(ui.PageCap))})
-	d.Put(capscreen.New(d, market(t), ui.To(ui.PageCap)))
+	s := withRooms(t)
+	d := s.Desk(s.Founder)
+	uitest.Shot(t, d, "cap", beside{capscreen.New(d, s.Founder.Store, ui.To(ui.PageCap))})
 	uitest.Press(t, d, "Change the cap")
 	uitest.Shot(t, d, "cap-change", onDialog{d.Dialogs[0].Content})
 }
@@ -139,10 +149,10 @@ func (o onDialog) Content() fyne.CanvasObject {
 }
 
 func TestTheCapInForceStandsWithTheFiguresBehindIt(t *testing.T) {
-	d, _ := open(t, market(t))
+	d := open(withRooms(t))
 	page := d.Window().Content()
-	uitest.Wants(t, page, "90% of each area’s average rent since 1 November 2026. A new cap starts on 1 April 2027.", "the rent must be lowered", "Newer average rents",
-		"Set by Siân Rees on 1 November 2026.", "Upcoming", "Current")
+	uitest.Wants(t, page, "90% of each area’s average rent since 5 January 2027. A new cap starts on 1 April 2027.", "the rent must be lowered", "Newer average rents",
+		"Set by Maya Okafor on 5 January 2027.", "Upcoming", "Current")
 	grid := in[*xwidget.Grid](t, page)
 	found := false
 	for i := range grid.Len() {
@@ -161,51 +171,48 @@ func TestTheCapInForceStandsWithTheFiguresBehindIt(t *testing.T) {
 }
 
 func TestAnotherVersionShowsItsAreas(t *testing.T) {
-	d, s := open(t, market(t))
+	s := withCaps(t)
+	d := s.Desk(s.Founder)
+	screen := capscreen.New(d, s.Founder.Store, ui.To(ui.PageCap))
+	d.Put(screen)
 	uitest.Press(t, d, "View areas")
 	uitest.Wants(t, d.Page(), "Rental areas (cap starting 1 April 2027)", "85%")
-	s.(ui.Reloader).Reload(marketplace.Change{})
+	screen.(ui.Reloader).Reload(marketplace.Change{})
 	uitest.Wants(t, d.Page(), "Rental areas (cap starting 1 April 2027)")
 }
 
 func TestAChangeIsPreviewedAndSet(t *testing.T) {
-	f := market(t)
-	d, _ := open(t, f)
+	s := withRooms(t)
+	before, data := capOn(s, s.Today()), &watched{Store: s.Founder.Store}
+	d := openWith(s.Desk(s.Founder), data, ui.To(ui.PageCap))
 	uitest.Press(t, d, "Change the cap")
 	form := d.Dialogs[0].Content
-	uitest.Wants(t, form, "Settle has checked 1,205 live rooms and found 225 over this cap (225 in Guildford). Hosts would need to lower these rents.")
+	uitest.Wants(t, form, "Settle has checked 4 live rooms and found 1 over this cap (1 in Guildford). Hosts would need to lower these rents.")
 	percent := in[*xwidget.NumberField](t, form)
 	percent.SetValue(75)
 	percent.OnChanged("75")
-	uitest.Wants(t, form, "Settle has checked 1,205 live rooms and found 778 over this cap (748 in Guildford, 30 in Walton). Hosts would need to lower these rents.")
+	uitest.Wants(t, form, "Settle has checked 4 live rooms and found 3 over this cap (2 in Guildford, 1 in Walton). Hosts would need to lower these rents.")
 	percent.SetText("none")
 	percent.OnChanged("none")
 	uitest.Wants(t, form, "Enter a percentage from 1 to 100")
-	set := func() { reviewAndSave(d) }
-	set()
+	reviewAndSave(d)
 	expect.Len(t, d.Done, 0) // not without a percentage
 	percent.SetValue(100)
 	percent.OnChanged("100")
-	set()
-	c := d.Done[0].(*rents.Proposal).Cap
-	expect.Equal(t, c.Percent, 100)
-	expect.Equal(t, c.From, marketplace.NewDate(2026, 11, 21))
-	expect.Len(t, c.Areas, len(f.policies[1].Areas))
-	expect.Equal(t, c.Source, f.policies[1].Source)
-	for _, a := range c.Areas {
-		expect.Equal(t, a, f.policies[1].Areas[a.Area])
-	}
-	if !d.Dialogs[0].Closed || len(d.Toasts) != 1 {
-		t.Errorf("closed %t, said %q", d.Dialogs[0].Closed, d.Toasts)
-	}
-	if f.asked != 4 {
-		t.Errorf("it asked %d times what a cap means, want once for each that could be read and once to review", f.asked)
-	}
+	reviewAndSave(d)
+	saved := capOn(s, s.Today())
+	expect.Equal(t, saved.Percent, 100)
+	expect.Equal(t, saved.From, s.Today())
+	expect.Equal(t, saved.Areas, before.Areas)
+	expect.Equal(t, saved.Source, frozenSource)
+	expect.Equal(t, d.Dialogs[0].Closed, true)
+	expect.Equal(t, d.Toasts, []string{"The new cap has been saved and applies from 5 January 2027."})
+	expect.Equal(t, data.previews, 4, "once for each cap that could be read, and once to review")
 }
 
 func TestAnAverageIsEnteredByHand(t *testing.T) {
-	f := market(t)
-	d, _ := open(t, f)
+	s := withRooms(t)
+	want, d := capOn(s, s.Today()).Areas, open(s)
 	uitest.Press(t, d, "Change the cap")
 	form := d.Dialogs[0].Content
 	uitest.Lacks(t, form, "Guildford\n")
@@ -223,131 +230,132 @@ func TestAnAverageIsEnteredByHand(t *testing.T) {
 	reviewAndSave(d)
 	expect.Len(t, d.Done, 0)
 	uitest.Wants(t, form, "enter its average rent")
-	money.SetPence(14000)
-	money.OnChanged("140")
-	uitest.Wants(t, form, "4 in Guildford")
+	money.SetPence(120_00)
+	money.OnChanged("120")
+	uitest.Wants(t, form, "(2 in Guildford)")
 	reviewAndSave(d)
 	uitest.Wants(t, form, "Enter the source")
 	uitest.Find(form, func(f *xwidget.Field) bool { return f.Label == "Source of the figures" }).Control.(*xwidget.TextField).SetText("Survey")
 	reviewAndSave(d)
-	for _, a := range d.Done[0].(*rents.Proposal).Cap.Areas {
-		want := f.policies[1].Areas[a.Area]
-		if a.Area == "Guildford" {
-			want = marketplace.CapArea{Area: "Guildford", Average: 14000}
-		}
-		expect.Equal(t, a, want, a.Area)
-	}
+	want["Guildford"] = marketplace.CapArea{Area: "Guildford", Average: 120_00}
+	expect.Equal(t, capOn(s, s.Today()).Areas, want)
 }
 
 func TestARefusalStaysInTheForm(t *testing.T) {
-	for field, want := range map[string]string{"from": "A cap cannot begin in the past.", "": "Only a coordinator sets the cap."} {
+	for want, meanwhile := range map[string]func(*smallscheme.Scheme){
+		"The start date (5 January 2027) is in the past.": func(s *smallscheme.Scheme) { s.Now = s.Now.AddDate(0, 0, 1) },
+		"Only a coordinator can set the rent cap.": func(s *smallscheme.Scheme) {
+			s.Do(s.Founder, marketplace.ChangeRoles{Person: s.Founder.Person, Org: "RA2", Roles: marketplace.RoleRegistrar})
+		},
+	} {
 		t.Run(want, func(t *testing.T) {
-			d, _ := open(t, market(t))
-			d.Do = func(marketplace.Command) (marketplace.Receipt, error) {
-				return marketplace.Receipt{}, marketplace.Errorf(marketplace.Refused, "%s", want).On(field)
-			}
+			s := smallscheme.New(t)
+			d := open(s)
 			uitest.Press(t, d, "Change the cap")
+			meanwhile(s)
 			reviewAndSave(d)
 			uitest.Wants(t, d.Dialogs[0].Content, want)
-			if d.Dialogs[0].Closed {
-				t.Error("the form is gone")
-			}
+			expect.Equal(t, d.Dialogs[0].Closed, false)
 		})
 	}
 }
 
 func TestOnlyACoordinatorChangesTheCap(t *testing.T) {
-	d := uitest.New(t)
-	d.Person.Roles = marketplace.RoleLead | marketplace.RoleHost
-	d.Put(capscreen.New(d, market(t), ui.To(ui.PageCap)))
-	uitest.Lacks(t, d.Page(), "Change the cap")
-	d.Put(capscreen.New(d, &fake{}, ui.To(ui.PageCap)))
+	s := withoutCap(t)
+	lead := s.Join("Lena Lead", "RA2", marketplace.RoleLead|marketplace.RoleHost)
+	d := openWith(s.Desk(lead), lead.Store, ui.To(ui.PageCap))
 	uitest.Wants(t, d.Page(), "No cap has been set yet", "until a coordinator sets a cap")
+	setCaps(s)
+	d = openWith(s.Desk(lead), lead.Store, ui.To(ui.PageCap))
+	uitest.Wants(t, d.Page(), "90% of each area’s average rent")
+	uitest.Lacks(t, d.Page(), "Change the cap")
 }
 
 func TestTheFirstCapBeginsFromThePublishedAverages(t *testing.T) {
-	d, _ := open(t, &fake{})
+	s := withoutCap(t)
+	d := open(s)
 	uitest.Press(t, d, "Set the cap")
-	form := d.Dialogs[0].Content
-	uitest.Wants(t, form, "There are no live rooms to check against this cap.")
+	uitest.Wants(t, d.Dialogs[0].Content, "There are no live rooms to check against this cap.")
 	reviewAndSave(d)
-	c := d.Done[0].(*rents.Proposal).Cap
-	expect.Equal(t, c, rents.FirstCap(d.Reference(), marketplace.DateOf(d.Time)))
+	want := rents.FirstCap(d.Reference(), s.Today())
+	expect.Equal(t, d.Done[0].(*rents.Proposal).Cap, want)
+	expect.Equal(t, len(capOn(s, s.Today()).Areas), len(want.Areas))
 }
 
 func TestTheTaskOpensAPreviewOfTheNewerAverages(t *testing.T) {
-	d := uitest.New(t)
-	d.Put(capscreen.New(d, market(t), ui.To(ui.PageCap).Set("do", "newer")))
+	s := withCaps(t)
+	d := openWith(s.Desk(s.Founder), s.Founder.Store, ui.To(ui.PageCap).Set("do", "newer"))
 	expect.Equal(t, in[*xwidget.Grid](t, d.Dialogs[1].Content).Len(), 152)
 	expect.Len(t, d.Done, 0)
 }
 
 func TestACoordinatorCapsHomesOnlyAndChangesTheBills(t *testing.T) {
-	d, _ := open(t, market(t))
+	s := withCaps(t)
+	d := open(s)
 	uitest.Press(t, d, "Change the cap")
 	form := d.Dialogs[0].Content
 	in[*xwidget.MoneyField](t, form).SetPence(20_00)
 	in[*xwidget.CheckBox](t, form).Tapped(&fyne.PointEvent{})
 	reviewAndSave(d)
 	uitest.Wants(t, d.Dialogs[1].Content, "always capped", "to £20.00 a week")
-	expect.Equal(t, d.Done[0].(*rents.Proposal).Cap.HomesOnly, true)
+	saved := capOn(s, s.Today())
+	expect.Equal(t, saved.HomesOnly, true)
+	expect.Equal(t, saved.Services.Bills, 20_00)
 }
 
 func TestWhatCannotBeRead(t *testing.T) {
-	f := market(t)
-	f.err = marketplace.Errorf(marketplace.Damaged, "The database is damaged.")
-	d, _ := open(t, f)
+	s := smallscheme.New(t)
+	data := &watched{Store: s.Founder.Store, policiesError: marketplace.Errorf(marketplace.Damaged, "The database is damaged.")}
+	d := openWith(s.Desk(s.Founder), data, ui.To(ui.PageCap))
 	uitest.Wants(t, d.Page(), "The database is damaged.")
-	f.err = nil
+	data.policiesError = nil
 	uitest.Press(t, d, "Try again")
 	uitest.Wants(t, d.Page(), "Current")
-	f.roomsErr = marketplace.Errorf(marketplace.Unavailable, "The disk does not answer.")
+	data.roomsError = marketplace.Errorf(marketplace.Unavailable, "The disk does not answer.")
 	uitest.Press(t, d, "Change the cap")
 	uitest.Wants(t, d.Dialogs[0].Content, "could not check the listed rooms. The disk does not answer.")
 }
 
 func TestHelpIsThere(t *testing.T) {
-	_, s := open(t, market(t))
-	if n := len(s.(ui.Helper).Help()); n < 3 {
-		t.Fatal(fmt.Sprint(n, " sections of help"))
-	}
+	s := smallscheme.New(t)
+	screen := capscreen.New(s.Desk(s.Founder), s.Founder.Store, ui.To(ui.PageCap))
+	expect.AtLeast(t, len(screen.(ui.Helper).Help()), 3)
 }
 
 func TestAprilsRatesArePreviewedBeforeSaving(t *testing.T) {
-	d, _ := open(t, market(t))
+	s := withCaps(t)
+	d := open(s)
 	d.Pick = filepath.Join(t.TempDir(), "rates.csv")
 	expect.NoError(t, os.WriteFile(d.Pick, []byte("BRMA,Monthly rates 2027 to 2028 - SAR\nLeeds,£434.52\nAtlantis,£400\n"), 0o600))
 	uitest.Press(t, d, "Change the cap")
-	form := d.Dialogs[0].Content
-	how := in[*xwidget.Select](t, form)
-	how.SetValue("rates")
-	how.OnChanged(xwidget.Option{})
-	uitest.Find(form, func(b *xwidget.Button) bool { return b.Text == "Choose a file" }).OnTapped()
+	uitest.Choose(t, d, "Import the Local Housing Allowance workbook")
+	uitest.Button(d.Dialogs[0].Content, "Choose a file").OnTapped()
 	reviewAndSave(d)
-	form = d.Dialogs[1].Content
-	uitest.Wants(t, form, "Atlantis")
-	expect.Equal(t, in[*xwidget.Grid](t, form).Cells(0)[2].Text, "£90.43") // April's version is 85%
-	expect.Equal(t, d.Done[0].(*rents.Proposal).Cap.From, marketplace.NewDate(2027, time.April, 1))
-}
-
-type mismatched struct{ *fake }
-
-var oddRooms = []region.Room{{ID: marketplace.ID{7}, Title: "Attic", Outcode: "LS6", Area: "York", Week: 8500, OverCap: true}}
-
-func (mismatched) AreaMismatches(context.Context) ([]region.Mismatch, error) {
-	return []region.Mismatch{{Outcode: "LS6", Area: "York", Expected: assets.AreaGuess{Area: "Leeds"}, Rooms: oddRooms, OverCap: 1}}, nil
+	review, april := d.Dialogs[1].Content, marketplace.NewDate(2027, time.April, 1)
+	uitest.Wants(t, review, "Atlantis")
+	expect.Equal(t, in[*xwidget.Grid](t, review).Cells(0)[2].Text, "£90.43") // April's version is 85%
+	saved := capOn(s, april)
+	limit, _, _ := saved.Limit("Leeds")
+	expect.Equal(t, saved.From, april)
+	expect.Equal(t, limit, 90_43)
 }
 
 func TestACoordinatorReviewsRoomsAndRestoresAreas(t *testing.T) {
-	d, f := uitest.New(t), market(t)
-	delete(f.policies[1].Areas, "Bath")
-	d.Put(capscreen.New(d, mismatched{f}, ui.To(ui.PageCap).Set("view", "postcodes")))
+	s := withCaps(t)
+	s.Room(s.Member("Hana Host"), func(c *marketplace.ListRoom) { c.Facts.Outcode, c.Facts.Area, c.Week = "LS6", "York", 85_00 })
+	bath, withoutBath := capOn(s, s.Today()).Areas["Bath"], frozenCap(t, 90, s.Today())
+	withoutBath.Areas = slices.DeleteFunc(withoutBath.Areas, func(a marketplace.CapArea) bool { return a == bath })
+	s.Do(s.Founder, withoutBath)
+	postcodes := ui.To(ui.PageCap).Set("view", "postcodes")
+	d := openWith(s.Desk(s.Founder), s.Founder.Store, postcodes)
 	uitest.Press(t, d, "Restore the missing areas")
-	expect.Equal[any](t, d.Done[0], rents.Shortfall{From: marketplace.DateOf(d.Time), Lost: true})
+	expect.Equal(t, capOn(s, s.Today()).Areas["Bath"], bath)
+	uitest.Wants(t, d.Page(), "1 room in LS6", "1 over the cap")
 	uitest.Press(t, d, "Review")
 	uitest.Wants(t, d.Dialogs[0].Content, "listed in the York rental area", "£76.59")
-	reviewAndSave(d)
-	expect.Equal(t, d.Done[1].(region.ConfirmAreas).Rooms, oddRooms)
+	uitest.Answer(t, d, "Keep this area")
+	expect.Len(t, d.Failed, 0)
+	uitest.Wants(t, openWith(d, s.Founder.Store, postcodes).Page(), "There are no rooms to check.")
 }
 
 // reviewAndSave presses the main button of the first dialog, and of the review if that opens.

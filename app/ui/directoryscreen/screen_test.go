@@ -1,7 +1,6 @@
 package directoryscreen_test
 
 import (
-	"context"
 	"testing"
 
 	"fyne.io/fyne/v2"
@@ -11,27 +10,20 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/smallscheme"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/directory"
-	"settle.example/settle/marketplace/markettest"
 )
-
-type national struct{}
-
-func (national) Organisations(context.Context) ([]m.OrgRow, error) { return nil, nil }
-
-func (national) Directory(_ context.Context, org string) (*directory.Directory, error) {
-	return directory.Of(&m.System{}, nil, org, 0), nil
-}
 
 func field(in fyne.CanvasObject, n int) *xwidget.TextField {
 	return uitest.All[*xwidget.TextField](in)[n]
 }
 
 func TestAVolunteerSearchesWithoutLeavingATrace(t *testing.T) {
-	d := uitest.New(t)
-	d.Person.Roles = m.RoleVolunteer
-	d.Put(directoryscreen.New(d, national{}, ui.To(ui.PageDirectory)))
+	s := smallscheme.New(t)
+	volunteer := s.Join("Vik Volunteer", "RA2", m.RoleVolunteer)
+	d := s.Desk(volunteer)
+	d.Put(directoryscreen.New(d, volunteer.Store, ui.To(ui.PageDirectory)))
 	uitest.Lacks(t, d.Page(), "Add an entry")
 	field(d.Page(), 0).SetText("samaritan")
 	field(d.Page(), 0).OnChanged("samaritan")
@@ -42,9 +34,9 @@ func TestAVolunteerSearchesWithoutLeavingATrace(t *testing.T) {
 }
 
 func TestTheFormStaysOpenUntilTheEntryIsSaved(t *testing.T) {
-	d := uitest.New(t)
-	d.Do = markettest.NewWorld(t).Founder.Try
-	d.Put(directoryscreen.New(d, national{}, ui.To(ui.PageDirectory)))
+	s := smallscheme.New(t)
+	d := s.Desk(s.Founder)
+	d.Put(directoryscreen.New(d, s.Founder.Store, ui.To(ui.PageDirectory)))
 	uitest.Press(t, d, "Add an entry")
 	form, save := d.Dialogs[0].Content, d.Dialogs[0].Verbs[1].Do
 	field(form, 0).SetText("Staff choir")
@@ -54,4 +46,9 @@ func TestTheFormStaysOpenUntilTheEntryIsSaved(t *testing.T) {
 	save()
 	expect.Equal(t, d.Dialogs[0].Closed, true)
 	expect.Equal(t, d.Done[1].(directory.Save).Item.Details, directory.Details{Name: "Staff choir", Category: directory.Network})
+
+	d.Put(directoryscreen.New(d, s.Founder.Store, ui.To(ui.PageDirectory)))
+	field(d.Page(), 0).SetText("choir")
+	field(d.Page(), 0).OnChanged("choir")
+	expect.Equal(t, uitest.All[*xwidget.Grid](d.Page())[0].Cells(0)[0].Text, "Staff choir")
 }

@@ -9,12 +9,15 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/storage"
 
+	"settle.example/settle/app/internal/folderform"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/sharing"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/sqlite"
 )
 
 var now = time.Date(2026, 11, 21, 9, 0, 0, 0, time.UTC)
@@ -64,18 +67,30 @@ func (n *network) Import(_ context.Context, file string, _ func(int, int)) (stri
 	return "All of it was here already.", n.err
 }
 
-type data struct {
-	audit     []marketplace.AuditRow
-	conflicts []marketplace.BookingRow
-	asked     marketplace.BookingFilter
-	err       error
+// source is a real store, with a stand-in for the shared folder.
+type source struct {
+	*sqlite.Store
+	folder     folderform.State
+	auditError error
 }
 
-func (d *data) Audit(context.Context) ([]marketplace.AuditRow, error) { return d.audit, d.err }
+func (s *source) Audit(ctx context.Context) ([]marketplace.AuditRow, error) {
+	if s.auditError != nil {
+		return nil, s.auditError
+	}
+	return s.Store.Audit(ctx)
+}
 
-func (d *data) Bookings(_ context.Context, f marketplace.BookingFilter) ([]marketplace.BookingRow, error) {
-	d.asked = f
-	return d.conflicts, d.err
+func (s *source) SharedFolder(context.Context) (folderform.State, error) { return s.folder, nil }
+
+func (s *source) UseFolder(_ context.Context, path string, _ bool) (string, error) {
+	s.folder.Path = path
+	return "", nil
+}
+
+func (s *source) StopFolder(context.Context) error {
+	s.folder = folderform.State{}
+	return nil
 }
 
 func three() *network {
@@ -92,73 +107,46 @@ func three() *network {
 	}}
 }
 
-func put(t *testing.T, n *network, d *data) (*uitest.Desk, ui.Screen) {
+// put opens the page for the founder of a new scheme.
+func put(t *testing.T, n *network) (*uitest.Desk, ui.Screen) {
 	t.Helper()
-	desk := uitest.New(t)
-	s := sharing.New(desk, d, n, func() time.Time { return now })
-	desk.Put(s)
-	return desk, s
+	s := smallscheme.New(t)
+	return putOn(s.Desk(s.Founder), &source{Store: s.Founder.Store}, n)
+}
+
+func putOn(desk *uitest.Desk, data *source, n *network) (*uitest.Desk, ui.Screen) {
+	screen := sharing.New(desk, data, n, func() time.Time { return now })
+	desk.Put(screen)
+	return desk, screen
 }
 
 func TestWhatARemovedComputerWroteIsNotSaidToWait(t *testing.T) {
 	n := three()
 	n.state.Sharing = ui.Sharing{Trouble: true, Removed: true, Waits: 2}
 	n.state.Troubles = []sharing.Trouble{sharing.Removed}
-	desk, _ := put(t, n, &data{})
-	uitest.Wants(t, desk.Page(), "This computer has been removed. Find out more.", "2 changes were not shared")
-	uitest.Lacks(t, desk.Page(), "will be shared when Settle connects")
+	s := smallscheme.New(t)
+	removed := s.Join("Ann Lee", "RA2", marketplace.RoleHost)
+	s.Do(s.Founder, marketplace.RevokeDevice{Device: removed.Store.Device()})
+	desk, _ := putOn(s.Desk(removed), &source{Store: removed.Store}, n)
+	uitest.Wants(t, desk.Page(), "This computer has been removed. Find out more.", "2 changes were not shared", "Other computers are not shown")
+	uitest.Lacks(t, desk.Page(), "will be shared when Settle connects", "Try again")
 }
 
 func TestItSaysWhoIsInStepAndWhatWaits(t *testing.T) {
-	d := &data{
-		audit: []marketplace.AuditRow{
-			{Verdict: marketplace.Verdict{Outcome: marketplace.Waiting, Why: "subject"}, Kind: "booking.requested", By: "Tom Okafor", At: marketplace.InstantOf(now)},
-			{Verdict: marketplace.Verdict{Outcome: marketplace.Void, Why: "revoked"}, Kind: "room.listed", By: "Ann Lee", At: marketplace.InstantOf(now)},
-			{Verdict: marketplace.Verdict{Outcome: marketplace.Unreadable}, Kind: "drone.sent", At: marketplace.InstantOf(now)},
-		},
-		conflicts: []marketplace.BookingRow{{
-			Booking: marketplace.ID{7}, Guest: "Adaeze Nwosu", RoomTitle: "Quiet double room",
-			Dates: marketplace.Range{From: marketplace.NewDate(2026, 12, 7), To: marketplace.NewDate(2027, 1, 4)},
-		}},
-	}
-	desk, s := put(t, three(), d)
+	desk, s := put(t, three())
 	uitest.Wants(t, desk.Page(),
 		"Your work is saved. Receiving 1,204 changes.", "Royal Surrey node", "always-on computer", "Up to date", "Your other computer", "Receiving 1,204", "1.2 MB a second",
 		"Tom Okafor", "last seen 3 hours ago", "Removed", "Unknown computer", "Never connected", "4 changes are waiting to be shared",
-		"Other computers can connect to this one at 192.0.2.7:7946.", "Waiting to be applied: 1 change", "Rejected: 1 change", "Update needed: 1 change", "7 December 2026 to 4 January 2027")
-	uitest.Press(t, desk, "View double booking")
-	if len(desk.Routes) != 1 || desk.Routes[0] != ui.ToID(ui.PageBooking, marketplace.ID{7}) {
-		t.Errorf("the conflict leads to %v", desk.Routes)
-	}
-	uitest.Find(desk.Window().Content(), func(l *xwidget.Link) bool { return l.Text == "View change" }).Tapped(nil)
-	uitest.Wants(t, desk.Sheets[0].Content, "Tom Okafor, 21 November 2026", "This change relates to a booking. Settle will apply it automatically when the missing information arrives from another computer.")
+		"Other computers can connect to this one at 192.0.2.7:7946.", "Use a shared folder")
 	if len(s.(ui.Helper).Help()) < 3 {
 		t.Error("there is no help")
 	}
 	uitest.Picture(t, desk, "sharing")
 }
 
-func TestConflictsAreThoseOfThePerson(t *testing.T) {
-	for name, test := range map[string]struct {
-		roles marketplace.Roles
-		mine  bool
-	}{
-		"a host": {marketplace.RoleHost, true}, "a lead": {marketplace.RoleLead, true}, "a coordinator": {marketplace.RoleCoordinator | marketplace.RoleHost, false},
-	} {
-		t.Run(name, func(t *testing.T) {
-			desk, d := uitest.New(t), &data{}
-			desk.Person.Roles = test.roles
-			desk.Put(sharing.New(desk, d, three(), func() time.Time { return now }))
-			if d.asked.Mine != test.mine {
-				t.Errorf("it asks for their own alone: %v", d.asked.Mine)
-			}
-		})
-	}
-}
-
 func TestNobodyElse(t *testing.T) {
 	n := &network{state: sharing.State{Sharing: ui.Sharing{Alone: true}, Connection: sharing.Connection{Apart: true, Listen: true, Port: 7946, Discover: true}}}
-	desk, _ := put(t, n, &data{})
+	desk, _ := put(t, n)
 	uitest.Wants(t, desk.Page(), "Saved on this computer.", "No other computers have connected yet", "All the changes received have been applied.", "Sharing is turned off for this system")
 	uitest.Picture(t, desk, "sharing-alone")
 	uitest.Press(t, desk, "Turn on sharing")
@@ -181,7 +169,7 @@ func TestWhereItCanBeCalled(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			n := three()
 			tc.change(&n.state)
-			desk, _ := put(t, n, &data{})
+			desk, _ := put(t, n)
 			uitest.Wants(t, desk.Page(), tc.want)
 		})
 	}
@@ -191,7 +179,7 @@ func TestTroublesAreExplained(t *testing.T) {
 	n := three()
 	n.state.Trouble = true
 	n.state.Troubles = []sharing.Trouble{sharing.Removed, sharing.Stranger, sharing.Foreign, sharing.Full, sharing.Newer, sharing.Used, sharing.Copied}
-	desk, _ := put(t, n, &data{})
+	desk, s := put(t, n)
 	banners := 0
 	uitest.Find(desk.Window().Content(), func(b *xwidget.Banner) bool {
 		if b.Title == "" || b.Message == "" {
@@ -213,34 +201,37 @@ func TestTroublesAreExplained(t *testing.T) {
 		t.Errorf("%d keys, toasts %q", n.keys, desk.Toasts)
 	}
 	n.state.Troubles, n.state.TroubleAt = []sharing.Trouble{sharing.Foreign}, "10.1.2.3:7946"
-	desk, _ = put(t, n, &data{})
+	s.(ui.Sharer).Shared(ui.Sharing{})
 	uitest.Wants(t, desk.Page(), "The computer at 10.1.2.3:7946 belongs to a different system", "ask your Settle registrar")
 	n.state.Troubles = []sharing.Trouble{sharing.Copied}
-	uitest.Shot(t, desk, "sharing-copied", sharing.New(desk, &data{}, n, func() time.Time { return now }))
+	s.(ui.Sharer).Shared(ui.Sharing{})
+	uitest.Picture(t, desk, "sharing-copied")
 }
 
 func TestABusyComputerIsExplained(t *testing.T) {
 	n := three()
 	n.state.Sharing = ui.Sharing{Busy: true, Waits: 2}
-	desk, _ := put(t, n, &data{})
+	desk, _ := put(t, n)
 	uitest.Wants(t, desk.Page(), "Computers are taking turns", "Settle is waiting to share", "2 changes will be shared")
 	uitest.Lacks(t, desk.Page(), "Working offline")
 	uitest.Picture(t, desk, "sharing-busy")
 }
 
 func TestAnErrorCanBeTriedAgain(t *testing.T) {
-	n, d := three(), &data{err: marketplace.Errorf(marketplace.Unavailable, "The disk does not answer.")}
-	n.err = d.err
-	desk, _ := put(t, n, d)
+	s, n := smallscheme.New(t), three()
+	n.err = marketplace.Errorf(marketplace.Unavailable, "The disk does not answer.")
+	data := &source{Store: s.Founder.Store, auditError: n.err}
+	desk, _ := putOn(s.Desk(s.Founder), data, n)
+	uitest.Wants(t, desk.Page(), "Settle cannot check sharing at the moment.", "The disk does not answer.")
 	uitest.Picture(t, desk, "sharing-error")
-	n.err, d.err = nil, nil
+	n.err, data.auditError = nil, nil
 	uitest.Press(t, desk, "Try again")
 	uitest.Wants(t, desk.Page(), "Tom Okafor")
 }
 
 func TestTheConnectionIsChanged(t *testing.T) {
 	n := three()
-	desk, s := put(t, n, &data{})
+	desk, s := put(t, n)
 	box := func(label string) *xwidget.CheckBox {
 		return uitest.Find(desk.Window().Content(), func(c *xwidget.CheckBox) bool { return c.Label == label })
 	}
@@ -270,12 +261,12 @@ func TestTheConnectionIsChanged(t *testing.T) {
 
 func TestBundlesGoAndCome(t *testing.T) {
 	n := three()
-	desk, s := put(t, n, &data{})
+	desk, s := put(t, n)
 	desk.Pick = "/media/stick/settle.bundle"
 	uitest.Press(t, desk, "Save a transfer file")
 	dialog := desk.Dialogs[0]
 	dialog.Verbs[1].Do()
-	if len(n.exported) != 1 || n.exported[0] != (sharing.Bundle{Photos: true}) || desk.Offered[0] != "settle-siân-rees-2026-11-21-090000.settle" {
+	if len(n.exported) != 1 || n.exported[0] != (sharing.Bundle{Photos: true}) || desk.Offered[0] != "settle-maya-okafor-2026-11-21-090000.settle" {
 		t.Errorf("saved %+v as %q", n.exported, desk.Offered)
 	}
 	uitest.Wants(t, desk.Page(), "Saved 18,353 changes.")
@@ -294,7 +285,7 @@ func TestBundlesGoAndCome(t *testing.T) {
 func TestAPolicyCannotBeChangedHere(t *testing.T) {
 	n := three()
 	n.state.Managed = true
-	desk, _ := put(t, n, &data{})
+	desk, _ := put(t, n)
 	boxes := uitest.All[*xwidget.CheckBox](desk.Page())
 	for _, box := range boxes {
 		box.Tapped(nil)

@@ -1,7 +1,6 @@
 package firstrun_test
 
 import (
-	"context"
 	"errors"
 	"testing"
 
@@ -18,41 +17,6 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
 )
-
-// backend records what the first run asked for.
-type backend struct {
-	founded []firstrun.Founding
-	demos   int
-	opened  int
-	tried   []string // passphrases
-	err     error
-
-	read, typed, saved, added []string
-	joined, stopped           int
-}
-
-func (b *backend) Found(_ context.Context, f firstrun.Founding) error {
-	b.founded = append(b.founded, f)
-	return b.err
-}
-
-func (b *backend) Demo(_ context.Context, progress func(done, total int)) error {
-	b.demos++
-	progress(1, 2)
-	return b.err
-}
-
-func (b *backend) Restore(context.Context, firstrun.Restoring, func(done, total int)) (string, error) {
-	return "You take part again.", b.err
-}
-
-func (b *backend) Unlock(passphrase string) {
-	b.tried = append(b.tried, passphrase)
-	b.err = nil
-}
-
-func (b *backend) Folder() string { return "/home/mo/.local/share/settle" }
-func (b *backend) Open()          { b.opened++ }
 
 // window is a test window on which files can be dropped, which Fyne's own is not.
 type window struct {
@@ -83,7 +47,7 @@ func start(t *testing.T, b firstrun.Backend) *window {
 	t.Cleanup(work.Close)
 	w.SetPadded(false)
 	w.Resize(fyne.NewSize(1280, 800))
-	w.SetContent(firstrun.New(w, work, ref, b))
+	w.SetContent(firstrun.NewStart(w, work, ref, b).Content())
 	w.Resize(fyne.NewSize(1280, 800))
 	return w
 }
@@ -97,14 +61,19 @@ func press(t *testing.T, w fyne.Window, text string) {
 	t.Fatalf("there is no button %q", text)
 }
 
+func openDemo(t *testing.T, w fyne.Window) {
+	t.Helper()
+	press(t, w, "Open the demo")
+	press(t, w, "Open as a host")
+}
+
 func TestTheThreeWaysToBeginAreThere(t *testing.T) {
 	b := &backend{}
 	w := start(t, b)
 	uitest.Keep(t, w, "firstrun")
-	press(t, w, "Open the demo")
-	if b.demos != 1 || b.opened != 1 {
-		t.Fatalf("%d demos, %d opened; want one each", b.demos, b.opened)
-	}
+	openDemo(t, w)
+	expect.Equal(t, b.demos, []marketplace.Roles{marketplace.RoleHost})
+	expect.Equal(t, b.opened, 1)
 }
 
 func TestAnEmptyFormSaysWhatIsMissingAndFoundsNothing(t *testing.T) {
@@ -146,7 +115,7 @@ func TestAFullFormFounds(t *testing.T) {
 func TestAFailureIsASentenceAndLeadsBack(t *testing.T) {
 	b := &backend{err: marketplace.Errorf(marketplace.Unavailable, "The disk is full. Free some room and try again.")}
 	w := start(t, b)
-	press(t, w, "Open the demo")
+	openDemo(t, w)
 	uitest.Keep(t, w, "failed")
 	if b.opened != 0 {
 		t.Fatal("it was opened")
@@ -177,10 +146,12 @@ func TestALockedFolderAsksForItsPassphrase(t *testing.T) {
 		t.Fatalf("an empty one was tried: %q", b.tried)
 	}
 	pass := field.Control.(*xwidget.TextField)
-	if !pass.Masked() || w.Canvas().Focused() != pass.FocusTarget() {
-		t.Error("it shows what is typed, or is not where the keyboard is")
+	if w.Canvas().Focused() != pass.FocusTarget() {
+		t.Error("it is not where the keyboard is")
 	}
 	pass.SetText("four words that last")
+	expect.Contains(t, uitest.Painted(pass), "••••")
+	expect.Lacks(t, uitest.Painted(pass), "four words")
 	press(t, w, "Unlock")
 	if len(b.tried) != 1 || b.tried[0] != "four words that last" || b.opened != 1 {
 		t.Fatalf("tried %q, opened %d", b.tried, b.opened)
@@ -240,7 +211,7 @@ func TestTroubleSaysWhatAndWhereTheDataIs(t *testing.T) {
 func TestANewPassphraseIsTypedTwiceAndTheJobGoesOn(t *testing.T) {
 	b := &backend{err: marketplace.Errorf(marketplace.Locked, "Set a passphrase.").On(marketplace.FieldNewPassphrase)}
 	w := start(t, b)
-	press(t, w, "Open the demo")
+	openDemo(t, w)
 	choose := func(first, second string) {
 		for label, text := range map[string]string{"New passphrase": first, "Confirm passphrase": second} {
 			uitest.Find(w.Content(), func(f *xwidget.Field) bool { return f.Label == label }).Control.(*xwidget.TextField).SetText(text)

@@ -1,12 +1,10 @@
 package firstrun_test
 
 import (
-	"context"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
@@ -19,49 +17,6 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
 )
-
-var invitation = firstrun.Invitation{
-	System: "Surrey Heartlands", Person: "Tom Price", Until: time.Date(2026, 12, 7, 12, 0, 0, 0, time.UTC), Rehearsal: true,
-	Addresses: []string{"node.invented.example:7946"},
-}
-
-func (b *backend) ReadInvitation(_ context.Context, path string) (firstrun.Invitation, error) {
-	b.read = append(b.read, path)
-	return invitation, b.err
-}
-
-func (b *backend) ParseInvitation(_ context.Context, text string) (firstrun.Invitation, error) {
-	b.typed = append(b.typed, text)
-	if text == bareCode {
-		return firstrun.Invitation{}, b.err
-	}
-	return invitation, b.err
-}
-
-func (b *backend) Join(context.Context) error {
-	b.joined++
-	return b.err
-}
-
-func (b *backend) ReadBundle(_ context.Context, file string, _ func(done, total int)) (string, error) {
-	b.read = append(b.read, file)
-	return "The bundle brought 1,204 changes.", b.err
-}
-
-func (b *backend) SaveBundle(_ context.Context, folder string, _ func(done, total int)) (string, error) {
-	b.saved = append(b.saved, folder)
-	return "Saved 1 change.", b.err
-}
-
-func (b *backend) AddAddress(_ context.Context, address string) error {
-	b.added = append(b.added, address)
-	return b.err
-}
-
-func (b *backend) StopJoining(context.Context) error {
-	b.stopped++
-	return b.err
-}
 
 func field(w fyne.Window, label string) *xwidget.Field {
 	return uitest.Find(w.Content(), func(f *xwidget.Field) bool { return f.Label == label })
@@ -199,24 +154,16 @@ func TestJoiningIsStoppedOnlyWhenOneSaysSo(t *testing.T) {
 	expect.Len(t, b.read, 0)
 }
 
-// temporary is a folder in a profile that is deleted at log-off.
-type temporary struct{ backend }
-
-func (*temporary) DeletedAtLogOff() bool                 { return true }
-func (*temporary) EarlierCopy(error) (string, time.Time) { return "", time.Time{} }
-
 func TestADeletedProfileIsPointedOutBeforeJoining(t *testing.T) {
 	const warning = "ask your IT team for a folder that will not be deleted"
 	w := uitest.New(t).Window()
-	uitest.Lacks(t, firstrun.New(w, ui.InlineWork(), nil, &backend{}), warning)
-	start := firstrun.NewStart(w, ui.InlineWork(), nil, &temporary{})
+	uitest.Lacks(t, firstrun.NewStart(w, ui.InlineWork(), nil, &backend{}).Content(), warning)
+	start := firstrun.NewStart(w, ui.InlineWork(), nil, &backend{temporary: true})
 	w.SetContent(start.Content())
 	uitest.Wants(t, w.Content(), "How would you like to start?", warning)
 	start.Open("/invented/invitation.settle")
 	uitest.Wants(t, w.Content(), "You have been invited to join", warning)
 }
-
-const bareCode = "SETTLE1 NAMES NOBODY"
 
 func TestACodeThatNamesNobodyJoinsAtOnce(t *testing.T) {
 	b := &backend{}

@@ -1,46 +1,23 @@
 package firstrun_test
 
 import (
-	"context"
-	"net/url"
 	"testing"
-	"time"
 
 	"settle.example/settle/app/ui/firstrun"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/signup"
 )
 
-// trustScheme knows a member's contact details, and keeps the email that they write.
-type trustScheme struct {
-	now    time.Time
-	opened *url.URL
-}
-
-func (*trustScheme) Scheme() signup.Scheme { return signup.Scheme{} }
-func (s *trustScheme) Now() time.Time      { return s.now }
-func (s *trustScheme) OpenLink(link *url.URL) error {
-	s.opened = link
-	return nil
-}
-
-func (*trustScheme) Contact(context.Context, marketplace.ID) (marketplace.ContactDetails, error) {
-	return marketplace.ContactDetails{Email: "vera@example.org"}, nil
-}
-
-func (*trustScheme) Words(_ context.Context, org string) (marketplace.Words, error) {
-	mailbox := marketplace.WordsSet{Org: org, Topic: "mailbox", Language: marketplace.English}
-	return marketplace.Words{{WordsSet: mailbox, Text: "rooms@example.org"}}, nil
-}
-
 func TestAVolunteerOffersARoomWithoutEnteringHerDetailsAgain(t *testing.T) {
-	desk := uitest.New(t)
-	desk.Person.Roles = marketplace.RoleVolunteer
-	scheme := &trustScheme{now: desk.Now()}
-	desk.Put(firstrun.NewMemberOffer(desk, scheme, scheme))
+	s := smallscheme.New(t)
+	vera := s.Join("Vera Volunteer", "RA2", marketplace.RoleVolunteer)
+	s.Do(vera, marketplace.SetContact{Email: new("vera@example.org")})
+	s.Do(s.Founder, marketplace.SetWords{Org: "RA2", Topic: "mailbox", Text: "rooms@example.org"})
+	desk, b := s.Desk(vera), &backend{}
+	desk.Put(firstrun.NewMemberOffer(desk, vera.Store, b))
 	postcode := uitest.All[*xwidget.TextField](desk.Window().Content())[0]
 	postcode.SetText("GU2 7XX")
 	postcode.OnChanged("GU2 7XX")
@@ -53,8 +30,8 @@ func TestAVolunteerOffersARoomWithoutEnteringHerDetailsAgain(t *testing.T) {
 	for _, button := range []string{"Write the email", "Open in your email program"} {
 		press(t, desk.Window(), button)
 	}
-	expect.Contains(t, scheme.opened.String(), "mailto:rooms@example.org")
-	for _, answer := range []string{desk.Person.Name, "vera@example.org", "A spare room", "GU2 7XX", "Children in the home: 0"} {
-		expect.Contains(t, scheme.opened.Query().Get("body"), answer)
+	expect.Contains(t, b.link.String(), "mailto:rooms@example.org")
+	for _, answer := range []string{"Vera Volunteer", "vera@example.org", "A spare room", "GU2 7XX", "Children in the home: 0"} {
+		expect.Contains(t, b.link.Query().Get("body"), answer)
 	}
 }

@@ -11,21 +11,10 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace"
 )
 
 const inThePicture = "Book for £120 a week"
-
-// textSize is a backend with a text size.
-type textSize struct {
-	*backend
-	percent string
-}
-
-func (s textSize) Setting(key string) string {
-	return map[string]string{ui.SettingTextSize: s.percent}[key]
-}
-
-func (textSize) SetSetting(_, _ string) {}
 
 func TestThePictureGivesWayToTheChoices(t *testing.T) {
 	for _, c := range []struct {
@@ -40,7 +29,7 @@ func TestThePictureGivesWayToTheChoices(t *testing.T) {
 		{"large text on a large screen", fyne.NewSize(1700, 960), "150", false},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			w := start(t, textSize{&backend{}, c.percent})
+			w := start(t, &backend{settings: map[string]string{ui.SettingTextSize: c.percent}})
 			w.Resize(c.size)
 			uitest.Wants(t, w.Content(), "Staff offer spare rooms", "Open the demo", "Add this computer", "Restore a backup")
 			if c.shown {
@@ -76,7 +65,9 @@ func TestThePictureIsDecoration(t *testing.T) {
 			buttons = append(buttons, n.Name)
 		}
 	}
-	expect.Equal(t, buttons, []string{"Open the demo", "Join", "Set up a new system", "Add this computer", "Restore a backup"})
+	expect.Equal(t, buttons, []string{
+		"Text size and contrast", "Open the demo", "Join", "Offer a room or help", "Set up a new system", "Add this computer", "Restore a backup",
+	})
 	expect.Len(t, uitest.All[clickable](w.Content()), len(buttons))
 }
 
@@ -87,7 +78,7 @@ type busyDemo struct {
 	shown  map[int]bool
 }
 
-func (b *busyDemo) Demo(_ context.Context, progress func(done, total int)) error {
+func (b *busyDemo) DemoAs(_ context.Context, _ marketplace.Roles, progress func(done, total int)) error {
 	for done := range 1001 {
 		progress(done, 1000)
 		b.shown[uitest.All[*xwidget.ProgressPanel](b.window.Content())[0].Done] = true
@@ -98,7 +89,7 @@ func (b *busyDemo) Demo(_ context.Context, progress func(done, total int)) error
 func TestProgressIsPaintedInAFewSteps(t *testing.T) {
 	b := &busyDemo{backend: &backend{}, shown: map[int]bool{}}
 	b.window = start(t, b)
-	press(t, b.window, "Open the demo")
+	openDemo(t, b.window)
 	expect.Equal(t, len(b.shown), 21)
 	expect.Equal(t, b.shown[100], true)
 }

@@ -1,304 +1,264 @@
 package booking_test
 
 import (
-	"slices"
 	"testing"
 
-	"fyne.io/fyne/v2"
-
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/booking"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/internal/test/storetest"
+	m "settle.example/settle/marketplace"
 )
 
-// draft is a request that is not sent yet.
-func draft() *fake {
-	f := requested(marketplace.SideGuest)
-	f.detail.Fold.State = marketplace.StateDraft
-	f.actions()
-	return f
+// answerForm presses a button of the page, and then the verb of the dialog that it must open first.
+func answerForm(t *testing.T, d *uitest.Desk, button, verb string) {
+	t.Helper()
+	uitest.Press(t, d, button)
+	expect.Len(t, d.Done, 0, "nothing is done without asking")
+	submit(t, d, verb)
+	expect.Len(t, d.Toasts, 1)
 }
 
-func TestAnswersComeOutAsCommands(t *testing.T) {
-	host, guest := marketplace.SideHost, marketplace.SideGuest
-	mine := requested(guest) // asked by this person of a colleague's room: both sides are theirs to record
-	mine.detail.Actions = append(mine.detail.Actions, marketplace.ActAccept)
-	listed := requested(guest) // of a home that came from a spreadsheet: its host is not here
-	listed.detail.Actions, listed.room.Facts.Host, listed.detail.HostName = mine.detail.Actions, marketplace.ID{}, ""
-	released := accepted(host)
-	released.detail.Fold.ConfirmBy = at(20, 18, 0)
-	released.actions()
-	for _, c := range []struct {
-		name, press, verb string
-		f                 *fake
-		want              marketplace.Command
-	}{
-		{"send a draft", "Send request", "", draft(), marketplace.RequestBooking{Booking: empty.Booking}},
-		{"withdraw", "Withdraw", "", requested(guest), marketplace.WithdrawBooking{Booking: empty.Booking}},
-		{"accept", "Accept", "Accept", requested(host), marketplace.AcceptBooking{Booking: empty.Booking, OnlyIfRead: true}},
-		{"accepted by phone", "Record acceptance", "Record acceptance", mine, marketplace.AcceptBooking{Booking: empty.Booking, Via: marketplace.ViaPhone}},
-		{"accepted by phone, of a list", "Record acceptance", "Record acceptance", listed, marketplace.AcceptBooking{Booking: empty.Booking, Via: marketplace.ViaPhone}},
-		{"confirm", "Confirm booking", "Confirm", accepted(guest), marketplace.ConfirmBooking{Booking: empty.Booking}},
-		{"release", "Release nights", "", released, marketplace.ReleaseBooking{Booking: empty.Booking}},
-		{"no show", "Record no-show", "", confirmed(guest, date(2026, 11, 20)), marketplace.MarkNoShow{Booking: empty.Booking}},
-		{"arrived, on the day booked", "Record arrival", "Record arrival", confirmed(host, date(2026, 11, 20)), marketplace.MarkArrived{Booking: empty.Booking, On: date(2026, 11, 20)}},
-	} {
-		t.Run(c.name, func(t *testing.T) {
-			d, _ := open(t, c.f)
-			d.SayYes = true
-			uitest.Press(t, d, c.press)
-			if c.verb != "" {
-				if len(d.Done) > 0 {
-					t.Fatal("it was done without asking")
-				}
-				say(t, d, c.verb)
-				if !d.Dialogs[0].Closed {
-					t.Error("the dialog is still there")
-				}
-			}
-			expect.Equal(t, last(t, d), c.want)
-			if len(d.Toasts) != 1 {
-				t.Errorf("said %q", d.Toasts)
-			}
-		})
+// sayNoThenYes presses a button that cannot be undone, so it must ask first.
+func sayNoThenYes(t *testing.T, d *uitest.Desk, button string) {
+	t.Helper()
+	uitest.Press(t, d, button)
+	expect.Len(t, d.Asked, 1)
+	expect.Equal(t, d.Asked[0].Destructive, true)
+	expect.Len(t, d.Done, 0)
+	d.SayYes = true
+	uitest.Press(t, d, button)
+	expect.Len(t, d.Toasts, 1)
+}
+
+func TestTheButtonsTakeADraftToAnArrival(t *testing.T) {
+	s := withHost(t).draft()
+	d := s.open(s.Founder)
+	uitest.Press(t, d, "Send request")
+	expect.Len(t, d.Toasts, 1)
+	expect.Equal(t, s.state(), m.StateRequested)
+
+	d = s.open(s.host)
+	answerForm(t, d, "Accept", "Accept")
+	expect.Equal(t, d.Done, []m.Command{m.AcceptBooking{Booking: s.id, OnlyIfRead: true}})
+	answerForm(t, s.open(s.Founder), "Confirm booking", "Confirm")
+	expect.Equal(t, s.state(), m.StateConfirmed)
+
+	answerForm(t, s.until(booked.From+1).open(s.host), "Record arrival", "Record arrival")
+	expect.Equal(t, s.detail().ArrivedOn, booked.From)
+}
+
+func TestALeadRecordsAnAcceptanceByPhone(t *testing.T) {
+	listed := withoutRoom(t).fromList(m.ImportRoom{}) // which names no host
+	for _, s := range []*stay{byPhone(t), listed} {
+		answerForm(t, s.requested().open(s.Founder), "Record acceptance", "Record acceptance")
+		expect.Equal(t, s.state(), m.StateAccepted)
+		expect.Equal(t, s.detail().Via, m.ViaPhone)
 	}
 }
 
 func TestWhatCannotBeUndoneAsksFirst(t *testing.T) {
-	for name, c := range map[string]struct {
-		press string
-		f     *fake
-	}{
-		"withdraw": {"Withdraw", requested(marketplace.SideGuest)},
-		"no show":  {"Record no-show", confirmed(marketplace.SideGuest, date(2026, 11, 20))},
-	} {
-		t.Run(name, func(t *testing.T) {
-			d, _ := open(t, c.f)
-			uitest.Press(t, d, c.press)
-			expect.Len(t, d.Asked, 1)
-			expect.Equal(t, d.Asked[0].Destructive, true)
-			expect.Len(t, d.Done, 0)
-		})
-	}
+	s := byPhone(t).requested()
+	sayNoThenYes(t, s.open(s.Founder), "Withdraw")
+	uitest.Wants(t, s.open(s.Founder).Page(), "The request was withdrawn.")
+
+	s.requested().confirmed().until(booked.From + 1)
+	sayNoThenYes(t, s.open(s.Founder), "Record no-show")
+	uitest.Wants(t, s.open(s.Founder).Page(), "The guest did not arrive, so no nights have been counted")
+}
+
+func TestAHostReleasesNightsThatWereNotConfirmedInTime(t *testing.T) {
+	s := withHost(t).accepted()
+	d := s.until(s.Today() + 4).open(s.host)
+	uitest.Wants(t, d.Page(), "Maya Okafor did not confirm it by 8 January 2027, 09:00. The nights are still being held")
+	sayNoThenYes(t, d, "Release nights")
+	expect.Equal(t, s.detail().Fold.Held, m.Range{})
 }
 
 func TestDecliningNeedsAReason(t *testing.T) {
-	d, _ := open(t, requested(marketplace.SideHost))
+	s := withHost(t).requested()
+	d := s.open(s.host)
 	uitest.Press(t, d, "Decline")
-	shown := dialog(t, d, "Decline this request?")
-	say(t, d, "Decline")
-	uitest.Wants(t, shown.Content, "Select the reason that fits best.")
-	expect.Len(t, d.Done, 0) // not without a reason
-	in[*xwidget.Select](t, shown.Content).SetValue("home_repairs")
-	say(t, d, "Decline")
-	expect.Equal[any](t, last(t, d), marketplace.DeclineBooking{Booking: empty.Booking, Reason: marketplace.ReasonHomeRepairs})
+	uitest.Answer(t, d, "Decline")
+	uitest.Wants(t, dialog(t, d, "Decline this request?"), "Select the reason that fits best.")
+	expect.Len(t, d.Done, 0)
+	uitest.Choose(t, d, m.ReasonHomeRepairs.Label())
+	submit(t, d, "Decline")
+	expect.Equal(t, s.state(), m.StateDeclined)
+	expect.Equal(t, s.detail().Fold.Reason, m.ReasonHomeRepairs)
 }
 
 func TestCancellingSaysWhoAndWhy(t *testing.T) {
-	d, _ := open(t, confirmed(marketplace.SideGuest, date(2026, 11, 25)))
+	s := withHost(t).confirmed().until(booked.From - 4)
+	d := s.open(s.host)
 	uitest.Press(t, d, "Cancel booking")
-	shown := dialog(t, d, "Cancel this booking?")
-	uitest.Wants(t, shown.Content, "The stay starts in 4 days.")
-	who := in[*xwidget.RadioGroup](t, shown.Content)
-	who.SetValue("host")
-	who.OnChanged(who.Options[1])
-	in[*xwidget.Select](t, shown.Content).SetValue("host_unwell")
-	say(t, d, "Cancel booking")
-	expect.Equal[any](t, last(t, d), marketplace.CancelBooking{Booking: empty.Booking, Side: marketplace.SideHost, Reason: marketplace.ReasonHostUnwell})
+	uitest.Lacks(t, dialog(t, d, "Cancel this booking?"), "Who is cancelling?") // a host only cancels for herself
+
+	d = s.open(s.Founder)
+	uitest.Press(t, d, "Cancel booking")
+	uitest.Wants(t, dialog(t, d, "Cancel this booking?"), "The stay starts in 4 days.", "Who is cancelling?")
+	uitest.Choose(t, d, "The host")
+	uitest.Choose(t, d, m.ReasonHostUnwell.Label())
+	submit(t, d, "Cancel booking")
+	uitest.Wants(t, s.open(s.Founder).Page(), "The host cancelled the booking (the host is unwell).")
 }
 
-func TestAHostCancelsForTheirOwnSideOnly(t *testing.T) {
-	f := confirmed(marketplace.SideHost, december.From)
-	f.detail.GuestOrg = "RTP"
-	d := uitest.New(t)
-	d.Person.Roles = marketplace.RoleHost
-	d.Put(booking.New(d, f, ui.ToID(ui.PageBooking, empty.Booking)))
-	uitest.Press(t, d, "Cancel booking")
-	uitest.Lacks(t, dialog(t, d, "Cancel this booking?").Content, "Who is cancelling?")
+func TestLeavingEarlyNeedsAReason(t *testing.T) {
+	s := byPhone(t).staying()
+	d := s.open(s.Founder)
+	uitest.Press(t, d, "Record departure")
+	uitest.Answer(t, d, "Record departure")
+	uitest.Wants(t, dialog(t, d, "Record that "+guest+" left"), "Select the reason that fits best.")
+	uitest.Choose(t, d, m.ReasonFoundOwnHome.Label())
+	submit(t, d, "Record departure")
+	expect.Equal(t, s.detail().LeftOn, s.Today())
+	expect.Equal(t, s.detail().Fold.Reason, m.ReasonFoundOwnHome)
 }
 
-func TestLeavingEarlyNeedsAReasonAndLeavingOnTimeNone(t *testing.T) {
-	f := staying(marketplace.SideGuest)
-	d, _ := open(t, f)
+func TestLeavingOnTimeNeedsNoReason(t *testing.T) {
+	s := byPhone(t).staying().until(booked.To)
+	d := s.open(s.Founder)
 	uitest.Press(t, d, "Record departure")
-	shown := dialog(t, d, "Record that "+guest+" left")
-	say(t, d, "Record departure")
-	uitest.Wants(t, shown.Content, "Select the reason that fits best.")
-	in[*xwidget.Select](t, shown.Content).SetValue("found_own_home")
-	say(t, d, "Record departure")
-	expect.Equal[any](t, last(t, d), marketplace.MarkLeft{Booking: empty.Booking, On: date(2026, 11, 21), Reason: marketplace.ReasonFoundOwnHome})
-
-	f.detail.Fold.Dates.To, f.detail.Dates.To = date(2026, 11, 21), date(2026, 11, 21)
-	d, _ = open(t, f)
-	uitest.Press(t, d, "Record departure")
-	uitest.Lacks(t, dialog(t, d, "Record that "+guest+" left").Content, "Why did they leave early?")
-	say(t, d, "Record departure")
-	expect.Equal[any](t, last(t, d), marketplace.MarkLeft{Booking: empty.Booking, On: date(2026, 11, 21)})
+	uitest.Lacks(t, dialog(t, d, "Record that "+guest+" left"), "Why did they leave early?")
+	submit(t, d, "Record departure")
+	expect.Equal(t, s.state(), m.StateCompleted)
+	expect.Equal(t, s.detail().LeftOn, booked.To)
 }
 
 func TestADateThatIsNotOneIsToldAtItsField(t *testing.T) {
-	d, _ := open(t, confirmed(marketplace.SideGuest, date(2026, 11, 20)))
+	s := byPhone(t).confirmed().until(booked.From + 1)
+	d := s.open(s.Founder)
 	uitest.Press(t, d, "Record arrival")
-	shown := dialog(t, d, "Record that "+guest+" arrived")
-	in[*xwidget.DateField](t, shown.Content).SetText("31 2 2026")
-	say(t, d, "Record arrival")
-	uitest.Wants(t, shown.Content, "Enter a real date")
+	form := dialog(t, d, "Record that "+guest+" arrived")
+	in[*xwidget.DateField](t, form).SetText("31 2 2026")
+	uitest.Answer(t, d, "Record arrival")
+	uitest.Wants(t, form, "Enter a real date")
 	expect.Len(t, d.Done, 0)
 }
 
 func TestARefusalStaysInTheDialog(t *testing.T) {
-	d, _ := open(t, accepted(marketplace.SideGuest))
-	d.Do = func(marketplace.Command) (marketplace.Receipt, error) {
-		return marketplace.Receipt{}, marketplace.Errorf(marketplace.Refused, "Another room is confirmed for the same nights.")
-	}
+	s := byPhone(t).accepted()
+	d := s.open(s.Founder)
+	save := d.Do
+	d.Do = func(m.Command) (m.Receipt, error) { return m.Receipt{}, m.Errorf(m.Unavailable, "The disk is full.") }
 	uitest.Press(t, d, "Confirm booking")
-	say(t, d, "Confirm")
-	shown := dialog(t, d, "Confirm this booking?")
-	uitest.Wants(t, shown.Content, "Another room is confirmed for the same nights.")
-	if shown.Closed {
-		t.Error("the dialog is gone")
-	}
-	d.Do = nil
-	say(t, d, "Confirm")
-	if !d.Dialogs[0].Closed {
-		t.Error("it cannot be tried again")
-	}
+	uitest.Answer(t, d, "Confirm")
+	uitest.Wants(t, dialog(t, d, "Confirm this booking?"), "The disk is full.")
+	expect.Equal(t, d.LastDialog().Closed, false)
+	d.Do = save
+	submit(t, d, "Confirm")
+	expect.Equal(t, s.state(), m.StateConfirmed)
 }
 
 func TestAChangeIsProposedAndRefusedAtItsField(t *testing.T) {
-	d, _ := open(t, confirmed(marketplace.SideGuest, december.From))
-	d.Do = func(marketplace.Command) (marketplace.Receipt, error) {
-		return marketplace.Receipt{}, marketplace.Errorf(marketplace.NotFree, "The room is taken on some of these nights.").On("dates")
-	}
+	s := byPhone(t).confirmed()
+	s.Book(s.room, s.Guest("Farah", 44), 44) // from the day that Ngozi leaves
+	d := s.open(s.Founder)
 	uitest.Press(t, d, "Change")
-	shown := dialog(t, d, "Change this booking")
-	in[*xwidget.DateRangeField](t, shown.Content).SetValue(december.From.Time(), (december.To + 7).Time())
-	say(t, d, "Save change")
-	want := marketplace.CorrectBooking{Booking: empty.Booking, Dates: marketplace.Range{To: december.To + 7}}
-	expect.Equal[any](t, last(t, d), want)
-	uitest.Wants(t, shown.Content, "The room is taken on some of these nights.")
-	what := in[*xwidget.Select](t, shown.Content)
-	what.SetValue("The rent")
-	what.OnChanged(xwidget.Option{})
-	in[*xwidget.MoneyField](t, shown.Content).SetText("a lot")
-	say(t, d, "Save change")
-	uitest.Wants(t, shown.Content, "Enter an amount in pounds and pence")
+	form := dialog(t, d, "Change this booking")
+	in[*xwidget.DateRangeField](t, form).SetValue(booked.From.Time(), (booked.To + 7).Time())
+	uitest.Answer(t, d, "Save change")
+	expect.Equal(t, d.Done, []m.Command{m.CorrectBooking{Booking: s.id, Dates: m.Range{To: booked.To + 7}}})
+	expect.Contains(t, uitest.Find(form, func(f *xwidget.Field) bool { return f.Key == "dates" }).Error, "The room is not available on some or all of the nights")
+
+	uitest.Choose(t, d, "The rent")
+	in[*xwidget.MoneyField](t, form).SetText("a lot")
+	uitest.Answer(t, d, "Save change")
+	uitest.Wants(t, form, "Enter an amount in pounds and pence")
 	expect.Len(t, d.Done, 1)
 }
 
-func TestALeadsAnswerForTheHostSaysWhoseItIs(t *testing.T) {
-	f := confirmed(marketplace.SideGuest, december.From)
-	f.detail.Fold.Changes = []marketplace.BookingChange{{ID: id(77), Facts: marketplace.ChangeProposed{
-		Booking: empty.Booking, Side: marketplace.SideGuest, Dates: december, Week: 9000, Deadline: at(24, 9, 0),
-	}}}
-	f.detail.Actions = []marketplace.BookingAction{marketplace.ActAgree, marketplace.ActRefuse}
-	d, page := open(t, f)
+// proposed opens the page after someone has proposed to move the stay by 3 days.
+func (s *stay) proposed(by, reader *storetest.Computer) (d *uitest.Desk, change m.ID) {
+	s.Do(by, m.ProposeChange{Booking: s.id, Dates: m.Range{From: booked.From + 3, To: booked.To + 3}})
+	changes := s.detail().Fold.Changes
+	d = s.open(reader)
 	d.SayYes = true
-	uitest.Lacks(t, page, "Accept change", "Decline change")
-	uitest.Press(t, d, "The host said no")
-	expect.Equal[any](t, last(t, d), marketplace.AnswerChange{Booking: empty.Booking, Change: id(77), ForHost: true})
-	uitest.Press(t, d, "Withdraw change")
-	expect.Equal[any](t, last(t, d), marketplace.AnswerChange{Booking: empty.Booking, Change: id(77)})
+	return d, changes[len(changes)-1].ID
+}
+
+func TestALeadsAnswerForTheHostSaysWhoseItIs(t *testing.T) {
+	s := byPhone(t).confirmed()
+	for button, forHost := range map[string]bool{"The host said no": true, "Withdraw change": false} {
+		d, change := s.proposed(s.Founder, s.Founder)
+		uitest.Lacks(t, d.Page(), "Accept change", "Decline change")
+		uitest.Press(t, d, button)
+		expect.Equal(t, d.Done, []m.Command{m.AnswerChange{Booking: s.id, Change: change, ForHost: forHost}})
+		expect.Equal(t, s.detail().HasChange, false)
+	}
+	d, _ := s.proposed(s.Founder, s.Founder)
 	uitest.Press(t, d, "The host said yes")
-	uitest.Wants(t, d.Dialogs[0].Content, "recorded as the host’s answer")
+	uitest.Wants(t, d.LastDialog().Content, "recorded as the host’s answer")
 }
 
 func TestAProposalStartsFromAChangeThatWaitsForTheCalendar(t *testing.T) {
-	f := confirmed(marketplace.SideGuest, december.From)
-	agreed := marketplace.ChangeProposed{Dates: marketplace.Range{From: december.From, To: december.To + 3}, Week: 7000}
-	f.detail.Fold.Changes = []marketplace.BookingChange{{Facts: agreed, State: marketplace.ChangeAgreed}}
-	d, _ := open(t, f)
+	s := withHost(t).confirmed()
+	s.apart()
+	s.Do(s.Founder, m.CorrectBooking{Booking: s.id, Dates: m.Range{To: booked.To + 3}, Agreed: true})
+	expect.Equal(t, s.detail().Dates, booked)
+	d := s.open(s.Founder)
 	uitest.Press(t, d, "Change")
-	say(t, d, "Save change")
-	expect.Equal[any](t, last(t, d), marketplace.CorrectBooking{Booking: empty.Booking, Dates: marketplace.Range{To: agreed.Dates.To}})
+	_, leaves, err := in[*xwidget.DateRangeField](t, d.LastDialog().Content).Value()
+	expect.NoError(t, err)
+	expect.Equal(t, ui.DateOf(leaves), booked.To+3)
 }
 
 func TestAChangeOfTheOtherSideIsAnswered(t *testing.T) {
-	f := confirmed(marketplace.SideHost, december.From)
-	propose := func(side marketplace.Side) {
-		f.detail.Fold.Changes = []marketplace.BookingChange{{ID: id(77), Facts: marketplace.ChangeProposed{
-			Booking: empty.Booking, Side: side,
-			Dates: marketplace.Range{From: december.From + 3, To: december.To + 3}, Week: 9600, Deadline: at(24, 9, 0),
-		}}}
-		f.actions()
-	}
-	propose(marketplace.SideGuest)
-	d, page := open(t, f)
-	uitest.Wants(t, page, "Guest’s proposed change", "New leaving date\nThursday 7 January 2027", "Who pays", "3 days left")
-	uitest.Press(t, d, "Accept change")
-	say(t, d, "Accept change")
-	expect.Equal[any](t, last(t, d), marketplace.AnswerChange{Booking: empty.Booking, Change: id(77), Agree: true})
-
-	propose(marketplace.SideHost)
-	d, page = open(t, f)
-	d.SayYes = true
-	uitest.Wants(t, page, "Your proposed change")
-	uitest.Lacks(t, page, "Accept change")
+	s := withHost(t).confirmed()
+	d, _ := s.proposed(s.host, s.host)
+	uitest.Wants(t, d.Page(), "Your proposed change")
+	uitest.Lacks(t, d.Page(), "Accept change")
 	uitest.Press(t, d, "Withdraw change")
-	expect.Equal[any](t, last(t, d), marketplace.AnswerChange{Booking: empty.Booking, Change: id(77)})
+	expect.Equal(t, s.detail().HasChange, false)
+	expect.Equal(t, s.detail().Dates, booked)
+
+	d, _ = s.proposed(s.Founder, s.host)
+	uitest.Wants(t, d.Page(), "Guest’s proposed change", "New leaving date\nSunday 21 February 2027", "Who pays", "3 days left")
+	answerForm(t, d, "Accept change", "Accept change")
+	expect.Equal(t, s.detail().Dates, m.Range{From: booked.From + 3, To: booked.To + 3})
 }
 
-func TestARightToRentCheckIsRecordedWithoutADocument(t *testing.T) {
-	d, page := open(t, confirmed(marketplace.SideGuest, december.From))
-	uitest.Wants(t, page, "Ask them to do it now. A check by a lead does not count.", "Due")
+func TestARightToRentCheckIsRecordedAndCanBeMarkedAsAMistake(t *testing.T) {
+	s := byPhone(t).confirmed()
+	d := s.open(s.Founder)
+	uitest.Wants(t, d.Page(), "Ask them to do it now. A check by a lead does not count.", "Due")
+	uitest.Lacks(t, d.Page(), "Mark a check as a mistake")
 	uitest.Press(t, d, "Record a check")
-	shown := dialog(t, d, "Right to rent check")
-	in[*xwidget.RadioGroup](t, shown.Content).SetValue("host")
-	say(t, d, "Record check")
-	expect.Equal[any](t, last(t, d), marketplace.RecordRightToRent{Booking: empty.Booking, On: date(2026, 11, 21), ByHost: true, Adult: 1})
+	in[*xwidget.RadioGroup](t, dialog(t, d, "Right to rent check")).SetValue("host")
+	submit(t, d, "Record check")
+	expect.Equal(t, d.Done, []m.Command{m.RecordRightToRent{Booking: s.id, On: s.Today(), ByHost: true, Adult: 1}})
+
+	d = s.open(s.Founder)
+	uitest.Unfold(d.Page())
+	uitest.Press(t, d, "Mark a check as a mistake")
+	uitest.Wants(t, dialog(t, d, "Mark a right to rent check as a mistake"), "on 5 January 2027")
+	submit(t, d, "Mark as a mistake")
+	expect.Len(t, s.detail().Fold.Checks, 0)
 }
 
 func TestWhoActsForBothSidesSeesTheThingToDoFirst(t *testing.T) {
-	f := accepted(marketplace.SideHost)
-	f.detail.Actions = []marketplace.BookingAction{marketplace.ActCancel, marketplace.ActPropose, marketplace.ActConfirm}
-	_, page := open(t, f)
+	s := withoutRoom(t)
+	page := s.list(s.Founder.Person, nil).accepted().open(s.Founder).Page()
 	var labels []string
-	uitest.Walk(page, func(o fyne.CanvasObject) {
-		b, ok := o.(*xwidget.Button)
-		if !ok {
-			return
-		}
+	for _, b := range uitest.All[*xwidget.Button](page)[:6] {
 		label := b.Text
 		if b.Kind == xwidget.Primary {
 			label += " (green)"
 		}
 		labels = append(labels, label)
-	})
-	want := []string{"Report a problem", "Back", "Confirm booking (green)", "Change", "More"}
-	if len(labels) < len(want) || !slices.Equal(labels[:len(want)], want) {
-		t.Fatalf("the buttons are %q, want %q first", labels, want)
 	}
-	uitest.Wants(t, page, "Confirm by Tuesday 24 November, 08:30")
+	expect.Equal(t, labels, []string{"Report a problem", "Back", "Confirm booking (green)", "Change who pays", "Change", "More"})
+	uitest.Wants(t, page, "Confirm by Friday 8 January, 09:00")
 }
 
 func TestAHostReadsTheNoteAndNoAdviceForLeads(t *testing.T) {
-	f := requested(marketplace.SideHost)
-	f.detail.Note = "She works nights."
-	_, page := open(t, f)
-	uitest.Wants(t, page, "Note from the recruitment lead: She works nights.")
+	s := withHost(t).requested()
+	uitest.Wants(t, s.open(s.host).Page(), "Note from the recruitment lead: "+note)
 
-	for _, state := range []marketplace.BookingState{marketplace.StateDeclined, marketplace.StateExpired} {
-		f.detail.State, f.detail.Actions = state, nil
-		d := uitest.New(t)
-		d.Person.Roles = marketplace.RoleHost
-		d.Put(booking.New(d, f, ui.ToID(ui.PageBooking, empty.Booking)))
-		expect.Lacks(t, uitest.Said(uitest.Unfold(d.Page())), "another room")
-	}
-}
-
-func TestOnlyARecordedCheckCanBeMarkedAsAMistake(t *testing.T) {
-	f := confirmed(marketplace.SideGuest, december.From)
-	_, page := open(t, f)
-	uitest.Lacks(t, page, "Mark a check as a mistake")
-
-	f.detail.Fold.Checks = []marketplace.RentCheck{{Adult: 1, On: date(2026, 11, 20)}}
-	d, _ := open(t, f)
-	uitest.Unfold(d.Page())
-	uitest.Press(t, d, "Mark a check as a mistake")
-	uitest.Wants(t, dialog(t, d, "Mark a right to rent check as a mistake").Content, "on 20 November 2026")
-	say(t, d, "Mark as a mistake")
-	expect.Equal[any](t, last(t, d), marketplace.MisfileRightToRent{Booking: empty.Booking, Adult: 1})
+	s.Do(s.host, m.DeclineBooking{Booking: s.id, Reason: m.ReasonPlansChanged})
+	uitest.Lacks(t, uitest.Unfold(s.open(s.host).Page()), "another room")
+	s.requested().until(s.Today() + 4)
+	expect.Equal(t, s.state(), m.StateExpired)
+	uitest.Lacks(t, uitest.Unfold(s.open(s.host).Page()), "another room")
 }

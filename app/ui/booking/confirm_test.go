@@ -6,26 +6,28 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	m "settle.example/settle/marketplace"
 )
 
 func TestConfirmingAnImportedRoomTakesItsAddress(t *testing.T) {
-	f := accepted(marketplace.SideGuest)
-	f.room.Facts, f.room.Mine = marketplace.RoomFacts{HostOrg: "RA2", Pending: true}, true
-	d, _ := open(t, f)
+	s := withoutRoom(t).fromList(m.ImportRoom{}).accepted()
+	d := s.open(s.Founder)
 	uitest.Press(t, d, "Confirm booking")
-	dialog := d.Dialogs[0].Content
-	uitest.Lacks(t, dialog, "you will be able to see the address")
-	uitest.Find(dialog, func(*xwidget.TextField) bool { return true }).SetText("4 Invented Road ")
-	say(t, d, "Confirm")
-	expect.Equal[any](t, d.Done[0].(marketplace.Batch).Commands, []marketplace.Command{
-		marketplace.GiveAddress{Rooms: []marketplace.ID{id(50)}, Address: "4 Invented Road"}, marketplace.ConfirmBooking{Booking: empty.Booking},
-	})
+	form := dialog(t, d, "Confirm this booking?")
+	uitest.Lacks(t, form, "the arrival pack will include the address")
+	in[*xwidget.TextField](t, form).SetText("4 Invented Road, Guildford GU2 7XX ")
+	submit(t, d, "Confirm")
+	expect.Equal(t, s.state(), m.StateConfirmed)
+	expect.Equal(t, s.detail().Address, "4 Invented Road, Guildford GU2 7XX")
+}
+
+// withPartner records that the guest is now coming with a partner.
+func (s *stay) withPartner() *stay {
+	s.ChangeGuest(s.guest, func(f *m.ArrivalFacts) { f.Needs = m.NeedCouple })
+	return s
 }
 
 func TestAConfirmedBookingWarnsWhenTheFamilyNoLongerFits(t *testing.T) {
-	f := confirmed(marketplace.SideGuest, date(2027, 1, 6))
-	f.detail.Cautions = []string{"This room sleeps 1, but 4 people are coming."}
-	_, page := open(t, f)
-	uitest.Wants(t, page, "This room sleeps 1, but 4 people are coming.")
+	s := byPhone(t).confirmed().withPartner()
+	uitest.Wants(t, s.open(s.Founder).Page(), "This room may not suit the guest", "This room sleeps 1, but 2 people are coming.")
 }

@@ -4,41 +4,39 @@ import (
 	"testing"
 
 	"settle.example/settle/app/ui/uitest"
-	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	m "settle.example/settle/marketplace"
 )
 
 func TestMistakesCanBeUndone(t *testing.T) {
-	for _, c := range []struct {
-		action marketplace.BookingAction
-		slip   string
-		want   marketplace.Command
-	}{
-		{marketplace.ActUndoArrived, "The guest has not arrived yet", marketplace.CorrectBooking{Booking: empty.Booking, NotArrived: true}},
-		{marketplace.ActUndoLeft, "The guest has not left", marketplace.CorrectBooking{Booking: empty.Booking, Reinstate: true}},
-		{marketplace.ActUndoNoShow, "The guest has arrived or is still coming", marketplace.CorrectBooking{Booking: empty.Booking, Reinstate: true}},
-	} {
-		f := staying(marketplace.SideGuest)
-		f.detail.Actions = []marketplace.BookingAction{c.action}
-		d, _ := open(t, f)
+	s := byPhone(t).staying()
+	undo := func(slip string, want m.BookingState) {
+		t.Helper()
+		d := s.open(s.Founder)
 		uitest.Press(t, d, "Change")
-		in[*xwidget.Select](t, dialog(t, d, "Change this booking").Content).SetValue(c.slip)
-		say(t, d, "Save change")
-		expect.Equal[any](t, last(t, d), c.want)
+		uitest.Choose(t, d, slip)
+		submit(t, d, "Save change")
+		expect.Equal(t, s.state(), want, slip)
 	}
+	s.Do(s.Founder, m.MarkLeft{Booking: s.id, Reason: m.ReasonPlansChanged})
+	undo("The guest has not left", m.StateArrived)
+	undo("The guest has not arrived yet", m.StateConfirmed)
+	s.Do(s.Founder, m.MarkNoShow{Booking: s.id})
+	undo("The guest has arrived or is still coming", m.StateConfirmed)
 }
 
 func TestAReinstatedStayWaitsForItsHost(t *testing.T) {
-	f := requested(marketplace.SideGuest)
-	f.detail.ArrivedOn = december.From - 20
-	f.detail.Gap = marketplace.Gap{Kind: marketplace.GapBed, Cause: marketplace.CauseStaying}
-	f.detail.Actions = []marketplace.BookingAction{marketplace.ActAccept, marketplace.ActConfirm}
-	d, page := open(t, f)
+	s := byPhone(t).confirmed()
+	s.Do(s.Founder, m.CancelBooking{Booking: s.id, Reason: m.ReasonPlansChanged})
+	s.until(booked.From+10).Do(s.Founder, m.CorrectBooking{Booking: s.id, Reinstate: true})
+	s.id = s.detail().Fold.Corrected.ReinstatedAs
+	page := s.open(s.Founder).Page()
 	uitest.Wants(t, page, "Not booked yet", "the request will expire")
 	uitest.Lacks(t, page, "rebooking")
-	for i, button := range []string{"Record acceptance", "Confirm booking"} { // their totals include the past nights
-		uitest.Press(t, d, button)
-		uitest.Wants(t, d.Dialogs[i].Content, f.detail.ArrivedOn.Long()+" to ")
+	for _, step := range [][2]string{{"Record acceptance", "Record acceptance"}, {"Confirm booking", "Confirm"}} {
+		d := s.open(s.Founder)
+		uitest.Press(t, d, step[0])
+		uitest.Wants(t, d.LastDialog().Content, "21 January 2027 to ") // the total includes the past nights
+		submit(t, d, step[1])
 	}
 }

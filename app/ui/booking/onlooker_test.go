@@ -3,32 +3,37 @@ package booking_test
 import (
 	"testing"
 
-	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/booking"
+	"fyne.io/fyne/v2"
+
 	"settle.example/settle/app/ui/uitest"
-	"settle.example/settle/marketplace"
+	m "settle.example/settle/marketplace"
 )
 
 func TestALeadAtAThirdTrustIsNotToldToAct(t *testing.T) {
-	for _, f := range []*fake{accepted(marketplace.SideGuest), confirmed(marketplace.SideGuest, date(2026, 11, 19))} {
-		f.detail.Side, f.detail.Actions = marketplace.SideNone, nil
-		f.detail.Address, f.detail.Phone, f.detail.DoorNotes = "", "", ""
-		d := uitest.New(t)
-		d.Person.Roles, d.Person.Org = marketplace.RoleLead, "RTP"
-		d.Put(booking.New(d, f, ui.ToID(ui.PageBooking, empty.Booking)))
-		uitest.Wants(t, uitest.Unfold(d.Page()), "You cannot see the address", "The host is responsible for this check")
-		uitest.Lacks(t, d.Page(), "will appear", "has not received the address", "Do the right to rent check", "You can record", "Record whether", "Ask them")
+	s := byPhone(t).requested()
+	otto := s.Join("Otto Other", "RTP", m.RoleLead)
+	page := s.open(otto).Page()
+	uitest.Wants(t, page, "Quiet double room", "Only the people who manage this booking can read and send messages.")
+	uitest.Lacks(t, page, "Email the host")
+
+	accepted := s.accepted().open(otto).Page()
+	overdue := s.confirmed().until(booked.From + 2).open(otto).Page()
+	for _, page := range []fyne.CanvasObject{accepted, overdue} {
+		uitest.Wants(t, uitest.Unfold(page), "You cannot see the address", "The host is responsible for this check")
+		uitest.Lacks(t, page, "will appear", "has not received the address", "Do the right to rent check", "You can record", "Record whether", "Ask them")
 	}
 }
 
 func TestALeadWhoRecordsAnAnswerDidNotAccept(t *testing.T) {
-	f := accepted(marketplace.SideGuest)
-	f.detail.Steps[1].Who, f.detail.RecordedBy = lead, lead
-	_, page := open(t, withSteps{f})
-	uitest.Wants(t, uitest.Unfold(page), "You recorded that the host accepted by phone or email")
+	s := byPhone(t).accepted()
+	page := uitest.Unfold(s.open(s.Founder).Page())
+	uitest.Wants(t, page, "You recorded that Amara Obi accepted by phone or email\n")
 	uitest.Lacks(t, page, "You accepted")
+	colleague := s.Join("Sam Reed", "RA2", m.RoleLead)
+	uitest.Wants(t, s.open(colleague).Page(), lead+" recorded that Amara Obi accepted by phone or email.")
 
-	f.detail.Fold.Via = marketplace.ViaApp
-	_, page = open(t, f)
-	uitest.Wants(t, page, "You accepted on behalf of Amara Obi in Settle.")
+	s.Do(s.Founder, m.WithdrawBooking{Booking: s.id})
+	s.requested()
+	s.Do(s.Founder, m.AcceptBooking{Booking: s.id})
+	uitest.Wants(t, s.open(s.Founder).Page(), "You accepted on behalf of Amara Obi in Settle.")
 }

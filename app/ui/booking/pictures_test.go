@@ -10,7 +10,9 @@ import (
 	"settle.example/settle/app/ui/booking"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/storetest"
+	m "settle.example/settle/marketplace"
 )
 
 // beside is a screen with the navigation's width taken off at its left, as it stands in the window.
@@ -20,21 +22,36 @@ func (b beside) Content() fyne.CanvasObject {
 	return xwidget.Stack(xwidget.NewSurface(look.ColorPage), xwidget.Inset(0, 0, 0, look.NavWidth, b.Screen.Content()))
 }
 
-func TestPictures(t *testing.T) {
-	changed := confirmed(marketplace.SideHost, december.From)
-	changed.detail.Fold.Changes = []marketplace.BookingChange{{ID: id(77), Facts: marketplace.ChangeProposed{
-		Booking: empty.Booking, Side: marketplace.SideGuest,
-		Dates: marketplace.Range{From: december.From + 3, To: december.To + 3}, Week: 9600, Deadline: at(24, 9, 0),
-	}}}
-	changed.actions()
-	for name, f := range map[string]*fake{
-		"booking-requested": requested(marketplace.SideGuest), "booking-answer": requested(marketplace.SideHost),
-		"booking-accepted": accepted(marketplace.SideGuest), "booking": confirmed(marketplace.SideGuest, december.From),
-		"booking-change": changed, "booking-staying": staying(marketplace.SideHost), "booking-conflict": conflict(),
-	} {
-		t.Run(name, func(t *testing.T) {
-			d := uitest.New(t)
-			uitest.Shot(t, d, name, beside{booking.New(d, f, ui.ToID(ui.PageBooking, empty.Booking))})
-		})
+// withPhoto adds a photo of the room, which every computer has received.
+func (s *stay) withPhoto() *stay {
+	jpeg, err := uitest.Photo(m.BlobID{1})
+	expect.NoError(s.T, err)
+	var photo m.BlobID
+	for _, computer := range s.Online {
+		photo, err = computer.PutPhoto(s.T.Context(), jpeg)
+		expect.NoError(s.T, err)
 	}
+	s.Do(s.host, m.AddPhoto{Room: s.room, Photo: photo, Width: 80, Height: 60, Size: len(jpeg)})
+	return s
+}
+
+func (s *stay) shoot(name string, on *storetest.Computer) {
+	d := s.Desk(on)
+	uitest.Shot(s.T, d, name, beside{booking.New(d, on.Store, s.route())})
+	expect.Len(s.T, uitest.All[*xwidget.Picture](d.Page()), 1, name)
+}
+
+func TestPictures(t *testing.T) {
+	s := withHost(t).withPhoto()
+	s.requested().shoot("booking-requested", s.Founder)
+	s.shoot("booking-answer", s.host)
+	s.accepted().shoot("booking-accepted", s.Founder)
+	s.confirmed().withMessages().shoot("booking", s.Founder)
+	s.Do(s.Founder, m.ProposeChange{Booking: s.id, Dates: m.Range{From: booked.From + 3, To: booked.To + 3}})
+	s.shoot("booking-change", s.host)
+	s.staying().shoot("booking-staying", s.host)
+
+	s = withHost(t).withPhoto()
+	s.otherRoom("Garden room")
+	s.accepted().inConflict().shoot("booking-conflict", s.Founder)
 }

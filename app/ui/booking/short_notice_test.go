@@ -5,32 +5,35 @@ import (
 	"testing"
 
 	"settle.example/settle/app/ui/uitest"
-	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	m "settle.example/settle/marketplace"
 )
 
 func TestSharersCanMoveTonightIfTheHostAgrees(t *testing.T) {
-	f := staying(marketplace.SideGuest)
-	f.detail.People = 2
-	f.hits = []marketplace.RoomHit{{Room: id(51), Title: "Twin room", Findings: fit.TooSoon, NoticeDays: 2}}
-	d, _ := open(t, f)
+	s := byPhone(t, forTwo)
+	bea := s.Guest("Bea", 16)
+	twin := s.otherRoom("Twin room", forTwo, func(c *m.ListRoom) { c.Facts.NoticeDays = 2 })
+	d := s.requested(bea).staying().open(s.Founder)
 	d.SayYes = true
 	uitest.Press(t, d, "Move to another room")
-	expect.Equal(t, f.search.ShortNotice, true)
 	uitest.Wants(t, d.Sheets[0].Content, "phone first")
 	uitest.Button(d.Sheets[0].Content, "Request room").Tapped(nil)
 	expect.Contains(t, d.Asked[0].Body, "2 days’ notice")
-	expect.Equal(t, last(t, d).(marketplace.RequestBooking).ShortNotice, true)
+	request := s.Listing(twin).Bookings[0]
+	expect.Equal(t, request.Guests(), []m.ID{s.guest, bea})
+	expect.Equal(t, request.Dates, m.Range{From: s.Today(), To: booked.To})
 }
 
 func TestOtherRoomsSayWhichHaveTheSameHost(t *testing.T) {
-	for host, isSame := range map[string]bool{"Beth Carver": true, "Hilda Brook": false} {
-		f := staying(marketplace.SideGuest)
-		f.detail.HostName = "Beth Carver"
-		f.hits = []marketplace.RoomHit{{Room: id(51), Title: "Twin room", HostName: host}}
-		d, _ := open(t, f)
+	s := byPhone(t).staying()
+	otherRooms := func() string {
+		d := s.open(s.Founder)
 		uitest.Press(t, d, "Move to another room")
-		expect.Equal(t, strings.Contains(uitest.Said(d.Sheets[0].Content), "Same host"), isSame, host)
+		return uitest.Painted(d.Sheets[0].Content)
 	}
+	s.otherRoom("Twin room")
+	expect.Contains(t, otherRooms(), "Twin room")
+	expect.Lacks(t, otherRooms(), "Same host")
+	s.Room(s.Listing(s.room).Owner)
+	expect.Equal(t, strings.Count(otherRooms(), "Same host"), 1)
 }

@@ -4,14 +4,12 @@ import (
 	"testing"
 
 	"settle.example/settle/app/ui/uitest"
-	"settle.example/settle/marketplace"
+	m "settle.example/settle/marketplace"
 )
 
 func TestAProbableTenancyIsShownBeforeAccepting(t *testing.T) {
-	const warning = "The guest will probably be an assured tenant."
-	f := requested(marketplace.SideHost)
-	f.detail.Tenancy = warning
-	d, _ := open(t, f)
+	s := withHost(t, func(c *m.ListRoom) { c.Declared.Premises, c.Facts.Shared = m.Annexe, m.SharedNo }).requested()
+	d := s.open(s.host)
 	uitest.Press(t, d, "Accept")
-	uitest.Wants(t, dialog(t, d, "Accept this guest?").Content, warning)
+	uitest.Wants(t, dialog(t, d, "Accept this guest?"), "The guest will probably be an assured tenant")
 }

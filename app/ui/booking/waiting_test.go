@@ -5,16 +5,18 @@ import (
 
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	m "settle.example/settle/marketplace"
 )
 
 func TestAHostMovesTheCalendarFromTheBooking(t *testing.T) {
-	f := requested(marketplace.SideHost)
-	f.detail.Fold.Consent = marketplace.Ref{Seq: 3}
-	f.detail.Turn = marketplace.Turn{For: marketplace.WaitsForKeeper, HostHere: true, Keeper: marketplace.KeeperRow{Hosts: true}}
-	f.actions()
-	d, page := open(t, f)
-	uitest.Wants(t, page, "You have accepted")
+	s := withHost(t)
+	laptop := s.Invite(s.Founder, m.InvitePerson{Person: s.host.Person})
+	s.requested().apart()
+	s.Do(laptop, m.AcceptBooking{Booking: s.id})
+	d := s.open(laptop)
+	uitest.Wants(t, d.Page(), "You have accepted")
 	uitest.Press(t, d, "Manage on this computer")
-	expect.Equal[any](t, last(t, d), marketplace.HandKeeper{Room: f.detail.Room, To: d.Me().Device})
+	s.Send(laptop, s.Founder)
+	expect.Equal(t, s.Listing(s.room).Keeper, laptop.Actor.Device)
+	expect.Equal(t, s.state(), m.StateAccepted)
 }

@@ -1,9 +1,9 @@
 package steps_test
 
 import (
-	"context"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	"settle.example/settle/app/ui"
@@ -11,60 +11,63 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/internal/test/smallscheme"
+	m "settle.example/settle/marketplace"
 )
 
-type fake struct{ template marketplace.Template }
-
-func (f *fake) Steps(_ context.Context, org string) (marketplace.Steps, error) {
-	return marketplace.Steps{Org: org, Template: f.template, Base: marketplace.BuiltinTemplate()}, nil
+// open shows the page to the founder.
+func open(t *testing.T) (*smallscheme.Scheme, *uitest.Desk, ui.Screen) {
+	t.Helper()
+	s := smallscheme.New(t)
+	d := s.Desk(s.Founder)
+	screen := steps.New(d, s.Founder.Store, ui.To(ui.PageSteps))
+	d.Put(screen)
+	return s, d, screen
 }
 
-func (*fake) Organisations(context.Context) ([]marketplace.OrgRow, error) { return nil, nil }
-
-func open(t *testing.T) (*uitest.Desk, *fake, ui.Screen) {
-	d, f := uitest.New(t), &fake{marketplace.BuiltinTemplate()}
-	s := steps.New(d, f, ui.To(ui.PageSteps))
-	d.Put(s)
-	return d, f, s
+func saved(s *smallscheme.Scheme) m.Steps {
+	s.T.Helper()
+	got, err := s.Founder.Steps(s.T.Context(), s.Founder.Org)
+	expect.NoError(s.T, err)
+	return got
 }
 
 func TestSavingKeepsWhatAColleagueChangedMeanwhile(t *testing.T) {
-	d, f, s := open(t)
+	s, d, screen := open(t)
+	before := saved(s).Template
 	uitest.Press(t, d, "Add a step")
-	form := d.Dialogs[0]
+	form := d.LastDialog()
 	expect.Equal(t, form.Verbs[1].Do(), false, "without a title")
 	uitest.All[*xwidget.TextField](form.Content)[0].SetText("Order a uniform")
 	expect.Equal(t, form.Verbs[1].Do(), true)
 
-	f.template = marketplace.BuiltinTemplate()
-	f.template[f.template.Index("bank")].Days = 3
-	s.(ui.Reloader).Reload(marketplace.Change{})
+	theirs := slices.Clone(before)
+	theirs[theirs.Index("bank")].Days = 3
+	s.Do(s.Join("Siân Rees", "RA2", m.RoleLead), m.SetJourney{Org: "RA2", From: s.Today() + 1, Steps: theirs})
+	screen.(ui.Reloader).Reload(m.Change{Kinds: []m.AggregateKind{m.AggregateStatement}})
 	uitest.Press(t, d, "Save steps")
-	saved := d.Done[0].(marketplace.SetJourney)
-	expect.Equal(t, saved.From, marketplace.DateOf(d.Time)+1)
-	expect.Equal(t, marketplace.BuiltinTemplate().ChangesTo(saved.Steps),
+	expect.Equal(t, saved(s).From, s.Today()+1)
+	expect.Equal(t, before.ChangesTo(saved(s).Template),
 		[]string{"Moved: Open a bank account, now due 3 days after landing", "Added: Order a uniform, due by landing"})
 }
 
 func TestAnImportIsShownBeforeItIsSaved(t *testing.T) {
-	d, _, s := open(t)
+	_, d, screen := open(t)
 	d.Pick = filepath.Join(t.TempDir(), "steps.csv")
 	expect.NoError(t, os.WriteFile(d.Pick, []byte("key,due_day\nbank,2\n"), 0o600))
 	uitest.Press(t, d, "Import")
 	uitest.Wants(t, d.Page(), "now due 2 days after landing", "Removed: Catch up after 1 week")
 	expect.Len(t, d.Done, 0)
-	expect.Contains(t, s.(ui.Leaver).Leave(), "not saved")
+	expect.Contains(t, screen.(ui.Leaver).Leave(), "not saved")
 	uitest.Press(t, d, "Discard changes")
-	expect.Equal(t, s.(ui.Leaver).Leave(), "")
+	expect.Equal(t, screen.(ui.Leaver).Leave(), "")
 }
 
 func TestACoordinatorChangesTheListWithOneChoice(t *testing.T) {
-	d := uitest.New(t)
-	d.Person.Roles = marketplace.RoleCoordinator
-	d.Put(steps.New(d, &fake{marketplace.BuiltinTemplate()}, ui.To(ui.PageSteps)))
+	s, d, _ := open(t)
 	expect.Len(t, d.Done, 0)
+	expect.Equal(t, saved(s).Base.IsShort(), false)
 	list := uitest.Find(d.Page(), func(s *xwidget.Select) bool { return s.Value() == "false" })
 	list.OnChanged(xwidget.Option{Value: "true"})
-	expect.Equal(t, d.Done, []marketplace.Command{marketplace.ChooseSteps{Short: true}})
+	expect.Equal(t, saved(s).Base.IsShort(), true)
 }

@@ -1,83 +1,67 @@
 package packscreen_test
 
 import (
-	"context"
-	"os"
 	"testing"
 
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/packscreen"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/smallscheme"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/pack"
 )
 
-// cohort has two people at the user's trust, and a third at another.
-type cohort struct{ fake }
-
-func (cohort) Arrivals(context.Context, m.ArrivalFilter) ([]m.ArrivalRow, error) {
-	return []m.ArrivalRow{{Arrival: m.ID{1}}}, nil
-}
-
-func (c cohort) ArrivalDetail(ctx context.Context, id m.ID) (m.ArrivalDetail, error) {
-	a, err := c.fake.ArrivalDetail(ctx, id)
-	a.Arrival, a.Name = id, map[m.ID]string{{1}: "Anjali Menon", {2}: "Kofi Ansah"}[id]
-	a.Email = map[m.ID]string{{1}: "anjali@example.org"}[id]
-	return a, err
-}
-
-func (c cohort) Journey(ctx context.Context, id m.ID) (m.Journey, error) {
-	j, err := c.fake.Journey(ctx, id)
-	j.Arrival, j.Org, j.Leads = id, "RTK", id != m.ID{3}
-	return j, err
-}
-
 func TestSelectedPeoplesPacksGoIntoOneFolder(t *testing.T) {
-	d := uitest.New(t)
-	d.Put(packscreen.NewCohort(d, cohort{}, ui.PacksFor([]m.ID{{1}, {2}, {3}, {1}})))
+	s := smallscheme.New(t)
+	anjali, kofi, elsewhere := arrive(s, "RA2", anjaliMenon), arrive(s, "RA2", kofiAnsah), arrive(s, "RTP", m.Personal{Given: "Maria"})
+	d := openPacks(s, s.Join("Ada Price", "RA2", m.RoleLead), ui.PacksFor([]m.ID{anjali, kofi, elsewhere, anjali}))
 	uitest.Wants(t, d.Page(), "2 people · 0 complete", "Kofi Ansah", "First working day", "1 pack cannot be created")
 	uitest.Press(t, d, "Email 2 packs")
 	uitest.Wants(t, d.Page(), "1 with no email address", "1 person has no email address")
 	expect.Len(t, d.Drafts("*"), 10)
-	index, err := os.ReadFile(d.Drafts(pack.IndexName)[0])
-	expect.NoError(t, err)
-	expect.Contains(t, string(index), "arrival-pack-2026-12-20-kofi-ansah-020000.ics,Kofi Ansah")
+	expect.Contains(t, contentOf(t, d.Drafts(pack.IndexName)[0]), "arrival-pack-2027-01-20-kofi-ansah-"+kofi.String()[:6]+".ics,Kofi Ansah")
 
 	expect.Len(t, d.Done, 0, "saving ticks nothing")
 	main := uitest.Find(d.Page(), func(b *xwidget.Button) bool { return b.Kind == xwidget.Primary })
 	expect.Equal(t, main.Text, "Mark as sent")
 	uitest.Press(t, d, "Mark as sent")
-	expect.Len(t, d.Done[0].(m.Batch).Commands, 2)
+	wantSent(s, anjali)
+	wantSent(s, kofi)
 	expect.Len(t, d.Drafts("*"), 0)
 }
 
 func TestWithoutASelectionEveryoneDueIsListed(t *testing.T) {
-	d := uitest.New(t)
-	d.Put(packscreen.NewCohort(d, cohort{}, ui.To(ui.PagePacks)))
-	uitest.Wants(t, d.Page(), "Anjali Menon", "Email 1 pack")
+	s := smallscheme.New(t)
+	arrive(s, "RA2", anjaliMenon)
+	arrive(s, "RTP", kofiAnsah)
+	s.Guest("Maria", -3)
+	uitest.Wants(t, openPacks(s, s.Founder, ui.To(ui.PagePacks)).Page(), "Anjali Menon", "Email 1 pack")
 }
 
 func TestWhatManyPacksLackIsAddedForThemAll(t *testing.T) {
-	d := uitest.New(t)
-	d.Put(packscreen.NewCohort(d, cohort{}, ui.PacksFor([]m.ID{{1}, {2}})))
+	s := smallscheme.New(t)
+	both := []m.ID{arrive(s, "RA2", anjaliMenon), arrive(s, "RA2", kofiAnsah)}
+	d := openPacks(s, s.Founder, ui.PacksFor(both))
 	uitest.Wants(t, d.Page(), "2 packs have no first working day")
 	uitest.Find(d.Page(), func(l *xwidget.Link) bool { return l.Text == "View in Arrivals" }).Tapped(nil)
-	expect.Equal(t, d.Routes[0].People(), []m.ID{{1}, {2}})
-	expect.Equal(t, d.Routes[0].Get("month"), "2026-12-01")
+	expect.Equal(t, d.Routes[0].People(), both)
+	expect.Equal(t, d.Routes[0].Get("month"), "2027-01-01")
 }
 
 func TestPacksThatHaveBeenSentAreLeftOutUnlessPlansHaveChanged(t *testing.T) {
-	for changed, want := range map[string]string{"": "have all been sent", "the flight has changed": "Email 1 pack"} {
-		d := uitest.New(t)
-		d.Put(packscreen.NewCohort(d, cohort{fake{changed: changed}}, ui.PacksFor([]m.ID{{1}}).SetFlag("unsent", true)))
-		uitest.Wants(t, d.Page(), want)
-	}
+	s := smallscheme.New(t)
+	anjali := arrive(s, "RA2", anjaliMenon)
+	unsent := ui.PacksFor([]m.ID{anjali}).SetFlag("unsent", true)
+	s.Do(s.Founder, readPack(s, anjali).MarkSent())
+	uitest.Wants(t, openPacks(s, s.Founder, unsent).Page(), "have all been sent")
+	s.ChangeGuest(anjali, landLater)
+	uitest.Wants(t, openPacks(s, s.Founder, unsent).Page(), "Email 1 pack")
 }
 
 func TestPacksFromRequestsSayWhoIsLeftOut(t *testing.T) {
-	d := uitest.New(t)
-	d.Put(packscreen.NewCohort(d, cohort{}, ui.PacksFor([]m.ID{{2}}).SetFlag("unsent", true)))
+	s := smallscheme.New(t)
+	arrive(s, "RA2", anjaliMenon)
+	d := openPacks(s, s.Founder, ui.PacksFor([]m.ID{arrive(s, "RA2", kofiAnsah)}).SetFlag("unsent", true))
 	uitest.Wants(t, d.Page(), "1 future arrival is not listed because they do not have a bed yet.")
 }

@@ -1,7 +1,6 @@
 package packscreen_test
 
 import (
-	"context"
 	"path/filepath"
 	"testing"
 
@@ -10,55 +9,70 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/smallscheme"
+	"settle.example/settle/internal/test/storetest"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/pack"
 )
 
-// leading is the user's arrivals. Only the second has a contact entered for its lead, and the third has another lead.
+// leading is a lead who has saved a phone number, and 4 arrivals at her trust.
 type leading struct {
-	ownLead
-	wasHost bool
+	*smallscheme.Scheme
+	ada *storetest.Computer
+
+	own, alsoOwn m.ID
+	withContact  m.ID // hers too, but with another number entered for its lead
+	colleagues   m.ID // whose lead has no number
 }
 
-func (leading) Arrivals(context.Context, m.ArrivalFilter) ([]m.ArrivalRow, error) { return nil, nil }
-
-func (l leading) Journey(ctx context.Context, id m.ID) (m.Journey, error) {
-	j, err := l.ownLead.Journey(ctx, id)
-	switch id {
-	case m.ID{2}:
-		j.Team[m.TeamLead].Contact = "07700 900800"
-	case m.ID{3}:
-		j.Team[m.TeamLead] = m.TeamMember{Person: m.ID{9}, Name: "Ben Okoro"}
+// newLeading has a lead who saved her number while she had the given roles.
+func newLeading(t *testing.T, roles m.Roles) *leading {
+	t.Helper()
+	s := &leading{Scheme: smallscheme.New(t)}
+	s.ada = s.Join("Ada Price", "RA2", roles)
+	s.Do(s.ada, m.SetContact{Phone: new("07700 900111")})
+	if roles != m.RoleLead {
+		s.Do(s.Founder, m.ChangeRoles{Person: s.ada.Person, Org: "RA2", Roles: m.RoleLead})
 	}
-	return j, err
-}
-
-func (l leading) Contact(_ context.Context, person m.ID) (m.ContactDetails, error) {
-	return m.ContactDetails{Person: person, Phone: "07700 900111", PhoneBeforeLead: l.wasHost}, nil
+	ledBy := func(name string, lead *storetest.Computer, contact string) m.ID {
+		guest := s.Guest(name, 15)
+		s.Do(s.Founder, m.NameTeam{Arrival: guest, Role: m.TeamLead, Person: lead.Person, Contact: contact})
+		return guest
+	}
+	s.own, s.alsoOwn = ledBy("Anjali", s.ada, ""), ledBy("Kofi", s.ada, "")
+	s.withContact, s.colleagues = ledBy("Maria", s.ada, "07700 900800"), ledBy("Blessing", s.Founder, "")
+	return s
 }
 
 func phoneBox(d *uitest.Desk) *xwidget.TextField { return uitest.All[*xwidget.TextField](d.Page())[0] }
 
 func TestTheSavedNumberIsOnlyShownIfEveryPackGivesIt(t *testing.T) {
+	s := newLeading(t, m.RoleLead)
+	d := openPack(s.Scheme, s.ada, s.own)
+	uitest.Wants(t, d.Page(), "Ada Price: 07700 900111")
+	uitest.Lacks(t, d.Page(), "not have your phone number")
+	expect.Equal(t, phoneBox(d).Placeholder, "Using 07700 900111")
+
+	unknown := m.ID{1} // so that there are no packs
 	for want, lists := range map[string][][]m.ID{
-		"Using 07700 900111": {{{1}, {4}}},
-		"Start with +44":     {{{1}, {2}}, {{2}, {1}}, {{1}, {3}}, {}},
+		"Using 07700 900111": {{s.own, s.alsoOwn}},
+		"Start with +44":     {{s.own, s.withContact}, {s.withContact, s.own}, {s.own, s.colleagues}, {unknown}},
 	} {
 		for _, arrivals := range lists {
-			d := uitest.New(t)
-			d.Put(packscreen.NewCohort(d, leading{}, ui.PacksFor(arrivals)))
-			expect.Equal(t, phoneBox(d).Placeholder, want, arrivals)
+			expect.Equal(t, phoneBox(openPacks(s.Scheme, s.ada, ui.PacksFor(arrivals))).Placeholder, want, arrivals)
 		}
 	}
 }
 
 func TestTextThatIsNotAPhoneNumberIsNotSavedOrRemembered(t *testing.T) {
+	s := smallscheme.New(t)
+	kofi := arrive(s, "RA2", kofiAnsah)
 	for save, page := range map[string]func(ui.Desk) ui.Screen{
-		"Save pack":    func(d ui.Desk) ui.Screen { return packscreen.New(d, leading{}, ui.To(ui.PagePack)) },
-		"Email 1 pack": func(d ui.Desk) ui.Screen { return packscreen.NewCohort(d, leading{}, ui.PacksFor([]m.ID{{1}})) },
+		"Save pack":    func(d ui.Desk) ui.Screen { return packscreen.New(d, s.Founder.Store, ui.ToID(ui.PagePack, kofi)) },
+		"Email 1 pack": func(d ui.Desk) ui.Screen { return packscreen.NewCohort(d, s.Founder.Store, ui.PacksFor([]m.ID{kofi})) },
 	} {
 		const refusal, number = "Enter a full phone number", "+44 1483 571122 ext 4321"
-		d := uitest.New(t)
+		d := s.Desk(s.Founder)
 		d.Prefs[pack.SettingPhone], d.Pick = "old text", filepath.Join(t.TempDir(), "p.pdf")
 		d.Put(page(d))
 		uitest.Wants(t, d.Page(), refusal)
@@ -78,17 +92,13 @@ func TestTextThatIsNotAPhoneNumberIsNotSavedOrRemembered(t *testing.T) {
 }
 
 func TestPacksWithoutTheirLeadsNumberSayHowToAddIt(t *testing.T) {
-	d := uitest.New(t)
-	d.Put(packscreen.NewCohort(d, leading{wasHost: true}, ui.PacksFor([]m.ID{{1}, {2}, {3}, {4}})))
+	s := newLeading(t, m.RoleHost)
+	d := openPacks(s.Scheme, s.ada, ui.PacksFor([]m.ID{s.own, s.withContact, s.colleagues, s.alsoOwn}))
 	uitest.Wants(t, d.Page(), "2 packs do not have your phone number", "1 pack has no phone number for the recruitment lead")
-	d.Put(packscreen.New(d, leading{wasHost: true}, ui.ToID(ui.PagePack, m.ID{3})))
-	uitest.Wants(t, d.Page(), "This pack has no phone number for the recruitment lead")
-	d.Put(packscreen.New(d, leading{}, ui.ToID(ui.PagePack, m.ID{1})))
-	uitest.Lacks(t, d.Page(), "not have your phone number")
-	d.Put(packscreen.New(d, leading{wasHost: true}, ui.ToID(ui.PagePack, m.ID{1})))
+	uitest.Wants(t, openPack(s.Scheme, s.ada, s.colleagues).Page(), "This pack has no phone number for the recruitment lead")
+	d = openPack(s.Scheme, s.ada, s.own)
 	uitest.Wants(t, d.Page(), "This pack does not have your phone number")
 
-	d.Person.Roles = m.RoleLead
 	uitest.Find(d.Page(), func(l *xwidget.Link) bool { return l.Text == "Your contact details" }).Tapped(nil)
 	uitest.Wants(t, d.Dialogs[0].Content, "Saving makes this your number as a lead")
 	const width, height = 512, 550 // of a dialog's content on a 1366×768 screen

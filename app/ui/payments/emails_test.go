@@ -7,48 +7,40 @@ import (
 	"time"
 
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/payments"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/internal/test/storetest"
+	"settle.example/settle/internal/test/smallscheme"
 	m "settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/markettest"
-	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/safety"
-	"settle.example/settle/marketplace/sqlite"
 )
 
-// hostedForAWeek returns a lead whose trust owes £70 to each of 3 hosts. Hazel has no email address.
-func hostedForAWeek(t *testing.T) (w *storetest.World, lead *storetest.Computer, hosts map[string]m.ID) {
-	w, hosts = &storetest.World{T: t, Now: markettest.Start, Tick: time.Second}, map[string]m.ID{}
-	today := m.DateOf(w.Now)
-	f := markettest.Founding(today)
-	founding := sqlite.Founding{System: f.System, Person: f.Person, Org: f.Org, Roles: f.Roles | m.RoleLead, Rehearsal: true, Orgs: f.Orgs, Cap: f.Cap}
-	lead = w.Add(sqlite.Found(t.Context(), t.TempDir(), founding, w.Options()))
-	w.Do(lead, payment.SetDefault{Org: f.Org, Terms: m.PaymentTerms{Payer: m.PayerTrust}})
+// hostedForAWeek returns a scheme whose trust owes £70 to each of 3 hosts. Hazel has no email address.
+func hostedForAWeek(t *testing.T) (s *scheme, hosts map[string]m.ID) {
+	t.Helper()
+	s, hosts = &scheme{Scheme: smallscheme.New(t)}, map[string]m.ID{}
+	s.Now = s.Now.Add(5 * time.Hour)
+	lead, today := s.Founder, s.Today()
+	s.trustPays(0)
 	for name, email := range map[string]string{"Priya": "priya@example.org", "Omar": "omar@example.org", "Hazel": ""} {
-		hosts[name] = m.PersonOf(w.Do(lead, m.ImportPerson{Name: name, Org: f.Org, Roles: m.RoleHost}).Refs[0])
-		w.Do(lead, m.SetContact{Person: hosts[name], Email: &email, Phone: new("07700 900111")})
-		facts := m.RoomFacts{HostOrg: f.Org, Outcode: "GU2", Area: "Guildford", Guests: 1, Import: m.ImportKey(m.AggregateRoom, f.Org, name)}
-		room := w.Do(lead, m.ImportRoom{Facts: facts, Words: m.RoomWords{Title: "Attic"}, Week: 7000, Owner: hosts[name]}).Began[0]
-		guest := w.Do(lead, m.RecordArrival{
-			Facts: m.ArrivalFacts{Org: f.Org, Group: "nurse", At: m.InstantOf(w.Now), Nights: 7}, Personal: m.Personal{Given: "Ada", Family: name},
+		hosts[name] = m.PersonOf(s.Do(lead, m.ImportPerson{Name: name, Org: lead.Org, Roles: m.RoleHost}).Refs[0])
+		s.Do(lead, m.SetContact{Person: hosts[name], Email: &email, Phone: new("07700 900111")})
+		facts := m.RoomFacts{HostOrg: lead.Org, Outcode: "GU2", Area: "Guildford", Guests: 1, Import: m.ImportKey(m.AggregateRoom, lead.Org, name)}
+		room := s.Do(lead, m.ImportRoom{Facts: facts, Words: m.RoomWords{Title: "Attic"}, Week: 7000, Owner: hosts[name]}).Began[0]
+		guest := s.Do(lead, m.RecordArrival{
+			Facts: m.ArrivalFacts{Org: lead.Org, Group: "nurse", At: m.InstantOf(s.Now), Nights: 7}, Personal: m.Personal{Given: "Ada", Family: name},
 		}).Began[0]
-		booking := w.Do(lead, m.RequestBooking{Room: room, Arrivals: []m.ID{guest}, Dates: m.Range{From: today, To: today + 7}}).Began[0]
-		w.Do(lead, m.AcceptBooking{Booking: booking, Via: m.ViaPhone})
-		w.Do(lead, m.ConfirmBooking{Booking: booking})
-		w.Do(lead, m.MarkArrived{Booking: booking, On: today})
+		booking := s.Do(lead, m.RequestBooking{Room: room, Arrivals: []m.ID{guest}, Dates: m.Range{From: today, To: today + 7}}).Began[0]
+		s.Do(lead, m.AcceptBooking{Booking: booking, Via: m.ViaPhone})
+		s.Do(lead, m.ConfirmBooking{Booking: booking})
+		s.Do(lead, m.MarkArrived{Booking: booking, On: today})
 	}
-	w.Now = w.Now.AddDate(0, 1, 0)
-	return w, lead, hosts
+	s.Now = s.Now.AddDate(0, 1, 0)
+	return s, hosts
 }
 
 func TestAnExportEndsByOfferingTheRentEmails(t *testing.T) {
-	w, lead, hosts := hostedForAWeek(t)
-	d := uitest.New(t)
-	d.Time = w.Now
-	page := payments.New(d, lead, ui.To(ui.PagePayments).Set("org", lead.Org).Set("month", markettest.Start.Format("2006-01")).Set("do", "export"))
-	d.Put(page)
+	s, hosts := hostedForAWeek(t)
+	d, page := s.open(january.Set("do", "export"))
 	d.Pick = filepath.Join(t.TempDir(), "rent.xlsx")
 	d.Dialogs[0].Verbs[1].Do()
 	offer := d.Dialogs[1]
@@ -59,7 +51,7 @@ func TestAnExportEndsByOfferingTheRentEmails(t *testing.T) {
 	expect.Len(t, d.Drafts("*.eml"), 2)
 	expect.Equal(t, *opened, []string{filepath.Dir(d.Drafts("*.eml")[0])}, "several open as a folder")
 
-	w.Do(lead, safety.StopPlacements{Subject: hosts["Omar"]}) // while the dialog is open
+	s.Do(s.Founder, safety.StopPlacements{Subject: hosts["Omar"]}) // while the dialog is open
 	offer.Verbs[1].Do()
 	expect.Equal(t, d.Drafts("*.eml"), (*opened)[1:], "one opens itself, and the earlier ones have gone")
 	expect.Contains(t, (*opened)[1], "priya")
@@ -69,7 +61,7 @@ func TestAnExportEndsByOfferingTheRentEmails(t *testing.T) {
 	uitest.Button(offer.Content, "Email finance").OnTapped()
 	finance := contentOf(t, (*opened)[2])
 	expect.Contains(t, finance, "To pay: =C2=A3210")
-	expect.Contains(t, finance, markettest.Start.Format("2006-01")+".xlsx")
+	expect.Contains(t, finance, "2027-01.xlsx")
 
 	page.(ui.Reloader).Reload(m.Change{})
 	uitest.Button(d.Page(), "Rent emails").OnTapped()
@@ -79,12 +71,9 @@ func TestAnExportEndsByOfferingTheRentEmails(t *testing.T) {
 }
 
 func TestEveryPaidHostIsEmailedFromOneFolder(t *testing.T) {
-	w, lead, _ := hostedForAWeek(t)
-	d := uitest.New(t)
-	d.Time, d.Pick = w.Now, filepath.Join(t.TempDir(), "rent.xlsx")
-	d.Do = func(c m.Command) (m.Receipt, error) { return lead.Do(t.Context(), c) }
-	page := payments.New(d, lead, ui.To(ui.PagePayments).Set("org", lead.Org).Set("month", markettest.Start.Format("2006-01")).Set("do", "export"))
-	d.Put(page)
+	s, _ := hostedForAWeek(t)
+	d, page := s.open(january.Set("do", "export"))
+	d.Pick = filepath.Join(t.TempDir(), "rent.xlsx")
 	d.Dialogs[0].Verbs[1].Do()
 	page.(ui.Reloader).Reload(m.Change{})
 	uitest.Press(t, d, "Mark as paid")
@@ -96,6 +85,7 @@ func TestEveryPaidHostIsEmailedFromOneFolder(t *testing.T) {
 }
 
 func contentOf(t *testing.T, path string) string {
+	t.Helper()
 	content, err := os.ReadFile(path)
 	expect.NoError(t, err)
 	return string(content)

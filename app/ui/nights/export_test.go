@@ -1,68 +1,67 @@
 package nights_test
 
 import (
-	"os"
 	"path/filepath"
+	"strings"
 	"testing"
-	"time"
 
-	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/nights"
 	"settle.example/settle/app/ui/uitest"
-	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/internal/test/storetest"
 	m "settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/markettest"
-	"settle.example/settle/marketplace/sqlite"
 )
 
-// smallScheme shows the page of a scheme whose only guest stayed for 7 nights, 2 months ago.
-func smallScheme(t *testing.T) *uitest.Desk {
-	w := &storetest.World{T: t, Now: markettest.Start, Tick: time.Second}
-	today := m.DateOf(w.Now)
-	f := markettest.Founding(today)
-	founding := sqlite.Founding{System: f.System, Person: f.Person, Org: f.Org, Roles: f.Roles | m.RoleLead, Rehearsal: true, Orgs: f.Orgs, Cap: f.Cap}
-	lead := w.Add(sqlite.Found(t.Context(), t.TempDir(), founding, w.Options()))
-	host := m.PersonOf(w.Do(lead, m.ImportPerson{Name: "Pat Lane", Org: f.Org, Roles: m.RoleHost}).Refs[0])
-	facts := m.RoomFacts{HostOrg: f.Org, Outcode: "GU2", Area: "Guildford", Guests: 1, Import: m.ImportKey(m.AggregateRoom, f.Org, "Pat")}
-	room := w.Do(lead, m.ImportRoom{Facts: facts, Words: m.RoomWords{Title: "Attic"}, Week: 7000, Owner: host}).Began[0]
-	guest := w.Do(lead, m.RecordArrival{
-		Facts: m.ArrivalFacts{Org: f.Org, Group: "nurse", At: m.InstantOf(w.Now), Nights: 7}, Personal: m.Personal{Given: "Ada", Family: "Obi"},
-	}).Began[0]
-	booking := w.Do(lead, m.RequestBooking{Room: room, Arrivals: []m.ID{guest}, Dates: m.Range{From: today, To: today + 7}}).Began[0]
-	w.Do(lead, m.AcceptBooking{Booking: booking, Via: m.ViaPhone})
-	w.Do(lead, m.ConfirmBooking{Booking: booking})
-	w.Do(lead, m.MarkArrived{Booking: booking, On: today})
-	w.Now = w.Now.AddDate(0, 2, 0)
-	d := uitest.New(t)
-	d.Time = w.Now
-	d.Put(nights.New(d, lead, ui.To(ui.PageNights)))
-	return d
+const chooseFile = "Choose where to save"
+
+func TestExportsAreSuppressedUnlessInternal(t *testing.T) {
+	s, _ := busyFebruary(t)
+	d := s.open(s.Founder, page.Set("by", "host_org"))
+	for _, internal := range []bool{false, true} {
+		startExport(t, d, "csv")[0].SetChecked(internal)
+		file := finishExport(t, d, chooseFile)
+		expect.Equal(t, strings.Contains(file, "*"), !internal, file)
+		expect.Equal(t, strings.Contains(file, ",28,"), internal, file)
+	}
+}
+
+func TestAnExportSaysWhatItCovers(t *testing.T) {
+	s, _ := busyFebruary(t)
+	d := s.open(s.Founder, page.Set("host", "RA2"))
+	for name, period := range map[string]string{"Last quarter": "1 January 2027 to 31 March 2027", "Last 12 months": "1 June 2026 to 31 May 2027"} {
+		choosePeriod(d, name)
+		startExport(t, d, "html")
+		expect.Contains(t, finishExport(t, d, chooseFile), period+", hosts from Royal Surrey")
+	}
+}
+
+func TestAReportOfStarsAloneIsSaidFirst(t *testing.T) {
+	s := oneStay(t)
+	d := s.open(s.Join("Tom Price", "RA2", m.RoleLead), page)
+	startExport(t, d, "xlsx")
+	uitest.Answer(t, d, chooseFile)
+	expect.Len(t, d.Offered, 0, "nothing is saved yet")
+	uitest.Wants(t, d.LastDialog().Content, "Ask a coordinator")
+	expect.Len(t, d.LastDialog().Verbs, 2)
+	expect.NotEqual(t, finishExport(t, d, "Save anyway"), "")
 }
 
 func TestASmallSchemeIsLedToTheInternalReport(t *testing.T) {
-	d := smallScheme(t)
-	d.Pick = filepath.Join(t.TempDir(), "nights.html")
-	uitest.Press(t, d, "Export")
-	uitest.All[*xwidget.RadioGroup](d.Dialogs[0].Content)[0].SetValue("html")
-	d.Dialogs[0].Verbs[0].Do()
-	uitest.Wants(t, d.Dialogs[1].Content, "for the scheme’s managers")
-	uitest.Lacks(t, d.Dialogs[1].Content, "longer period", "Ask a coordinator")
-	d.Dialogs[1].Verbs[2].Do()
-	page, err := os.ReadFile(d.Pick)
-	expect.NoError(t, err)
-	expect.Contains(t, string(page), "Total: 7 nights for 1 person.")
-	expect.Contains(t, string(page), "No host should read this.")
-
-	d.Person.Roles = m.RoleLead
-	d.Dialogs[0].Verbs[0].Do()
-	uitest.Wants(t, d.Dialogs[2].Content, "Ask a coordinator")
-	expect.Len(t, d.Dialogs[2].Verbs, 2)
+	s := oneStay(t)
+	d := s.open(s.Founder, page)
+	startExport(t, d, "html")
+	uitest.Answer(t, d, chooseFile)
+	uitest.Wants(t, d.LastDialog().Content, "for the scheme’s managers")
+	uitest.Lacks(t, d.LastDialog().Content, "longer period", "Ask a coordinator")
+	report := finishExport(t, d, "Save internal report")
+	expect.Contains(t, report, "Total: 7 nights for 1 person.")
+	expect.Contains(t, report, "No host should read this.")
 }
 
-func TestTheChartHasEveryMonthOfThePeriod(t *testing.T) {
-	d := smallScheme(t)
-	choosePeriod(d, "This financial year")
-	expect.Len(t, uitest.All[*xwidget.BarChart](d.Page())[0].Table().Rows, 12)
+func TestAFolderThatCannotBeWrittenIsOneSentence(t *testing.T) {
+	s := oneStay(t)
+	d := s.open(s.Founder, page)
+	startExport(t, d, "csv")[0].SetChecked(true)
+	d.Pick = filepath.Join(t.TempDir(), "missing", "out.csv")
+	uitest.Answer(t, d, chooseFile)
+	expect.Len(t, d.Failed, 1)
+	expect.Equal(t, m.CodeOf(d.Failed[0]), m.Unavailable)
 }

@@ -6,9 +6,13 @@ import (
 	"strings"
 	"testing"
 
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/progress"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/smallscheme"
+	"settle.example/settle/internal/test/storetest"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 )
@@ -41,10 +45,10 @@ func TestAPaperOfStarsOffersTheInternalOne(t *testing.T) {
 }
 
 func TestOnlyACoordinatorIsOfferedAnInternalPaper(t *testing.T) {
-	for roles, ticks := range map[m.Roles]int{m.RoleCoordinator: 1, m.RoleLead: 0} {
-		d, show := openPage(t)
-		d.Person.Roles = roles
-		show("plan")
+	s := smallscheme.New(t)
+	for on, ticks := range map[*storetest.Computer]int{s.Founder: 1, s.Join("Tom Price", "RA2", m.RoleLead): 0} {
+		d := s.Desk(on)
+		d.Put(progress.New(d, on.Store, ui.To(ui.PageProgress).Set("view", "plan")))
 		uitest.Press(t, d, "Create board paper")
 		expect.Len(t, uitest.All[*xwidget.CheckBox](lastDialog(d)), ticks)
 	}

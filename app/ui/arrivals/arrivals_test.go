@@ -1,11 +1,7 @@
 package arrivals_test
 
 import (
-	"cmp"
-	"context"
-	"slices"
 	"testing"
-	"time"
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
@@ -13,98 +9,79 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/internal/test/smallscheme"
+	m "settle.example/settle/marketplace"
 )
 
-type data struct {
-	fakeStore
-	rows  []marketplace.ArrivalRow
-	asked []marketplace.ArrivalFilter
-	err   error
+var everyoneExpected = ui.To(ui.PageArrivals).Set("show", "all")
+
+// cohort is 4 people at 3 trusts. Dhruv has a bed, and a room has been requested for Chizoba.
+type cohort struct {
+	*smallscheme.Scheme
+	ikhidie, dhruv, mercy m.ID
 }
 
-func (d *data) Arrivals(_ context.Context, f marketplace.ArrivalFilter) ([]marketplace.ArrivalRow, error) {
-	d.asked = append(d.asked, f)
-	return d.rows[min(f.Offset, len(d.rows)):min(f.Offset+cmp.Or(f.Limit, len(d.rows)), len(d.rows))], d.err
-}
-
-func (d *data) CountArrivals(_ context.Context, f marketplace.ArrivalFilter) (count int, _ error) {
-	for _, r := range d.rows {
-		if f.Org == "" || f.Org == r.Org {
-			count++
-		}
+func newCohort(t *testing.T) cohort {
+	t.Helper()
+	s := smallscheme.New(t)
+	add := func(name, org, site string, inDays m.Date) m.ID {
+		record := flying(s, name, "BA 74", inDays)
+		record.Facts.Org, record.Facts.Site = org, site
+		return s.Do(s.Founder, record).Subjects[0]
 	}
-	return count, d.err
-}
-
-func cohort() *data {
-	at := func(day, hour int) marketplace.Instant {
-		return marketplace.InstantOf(time.Date(2026, 11, 21+day, hour, 30, 0, 0, time.UTC))
-	}
-	return &data{rows: []marketplace.ArrivalRow{
-		{Arrival: marketplace.ID{1}, Name: "Ikhidie Olaoluwa", Org: "RA2", Site: "RA201", Group: "nurse", At: at(4, 6), Airport: "LHR", Nights: 30},
-		{Arrival: marketplace.ID{2}, Name: "Dhruv Nayar", Org: "RTP", Site: "RTP04", Group: "doctor", At: at(12, 8), Airport: "LGW", Nights: 84, Booking: marketplace.ID{7}, BedState: marketplace.StateConfirmed, HasPickup: true, Pickup: marketplace.PairingAccepted, HasBuddy: true},
-		{Arrival: marketplace.ID{3}, Alias: "Midwife, 4 January, LHR", Org: "RTK", Site: "RTK01", Group: "midwife", At: at(44, 17), Airport: "LHR", Nights: 28},
-		{Arrival: marketplace.ID{4}, Name: "Chizoba Wilcox", Org: "RXX", Site: "RXX22", Group: "ahp", At: at(60, 5), Airport: "LHR", Nights: 28, Booking: marketplace.ID{8}, BedState: marketplace.StateRequested},
-	}}
-}
-
-func grid(desk *uitest.Desk) *xwidget.Grid {
-	return uitest.Find(desk.Window().Content(), func(*xwidget.Grid) bool { return true })
+	c := cohort{s, add("Ikhidie", "RA2", "RA201", 4), add("Dhruv", "RTP", "RTP04", 12), add("Mercy", "RA2", "RA201", 44)}
+	room := s.Room(s.Member("Pat Lane"))
+	notices, err := s.Founder.Notices(t.Context(), s.Book(room, c.dhruv, 12))
+	expect.NoError(t, err)
+	s.Do(s.Founder, notices[len(notices)-1].Told(m.InstantOf(s.Now)))
+	s.Request(room, add("Chizoba", "RXX", "RXX22", 60), 60)
+	return c
 }
 
 func TestTheGridShowsWhoHasNoBed(t *testing.T) {
-	desk, d := uitest.New(t), cohort()
-	uitest.Shot(t, desk, "arrivals", arrivals.New(desk, listing(desk, d), ui.To(ui.PageArrivals)))
-	g := grid(desk)
-	for i, want := range []string{"No bed", "", "No bed", "Requested"} {
-		if cells := g.Cells(i); cells[2].Tag != want {
-			t.Errorf("row %d says %q of the bed, want %q", i, cells[2].Tag, want)
-		}
+	c := newCohort(t)
+	desk := c.Desk(c.Founder)
+	uitest.Shot(t, desk, "arrivals", arrivals.Open(desk, c.Founder.Store, everyoneExpected))
+	for row, want := range []xwidget.Cell{
+		{Tag: "No bed", Tone: look.Danger},
+		{Text: "With Pat Lane", Secondary: "17 Jan to 14 Feb"}, // what is settled has no colour
+		{Tag: "No bed", Tone: look.Danger},
+		{Tag: "Requested", Tone: look.Warning},
+	} {
+		expect.Equal(t, grid(desk).Cells(row)[bedColumn], want, "row", row)
 	}
-	expect.Equal(t, g.Cells(1)[2].Text, "Confirmed", "what is settled has no colour")
-	if soon, later := g.Cells(0)[2].Tone, g.Cells(2)[2].Tone; soon != look.Danger || later != look.Danger {
-		t.Errorf("no bed is %v in 4 days and %v in 44, but always red on Gaps", soon, later)
-	}
-	header := uitest.Find(desk.Window().Content(), func(*xwidget.PageHeader) bool { return true })
-	if want := "4 people at all trusts. 1 needs a bed within 5 weeks, 1 later."; header.Subtitle != want {
-		t.Errorf("it says %q", header.Subtitle)
-	}
+	header := uitest.All[*xwidget.PageHeader](desk.Page())[0]
+	expect.Equal(t, header.Subtitle, "4 people at all trusts. 1 needs a bed within 5 weeks, 1 later.")
 }
 
 func TestARowLeadsToItsArrivalAndToItsRoom(t *testing.T) {
-	desk, d := uitest.New(t), cohort()
-	desk.Put(arrivals.New(desk, listing(desk, d), ui.To(ui.PageArrivals)))
-	g := grid(desk)
-	g.OnActivated(1)
-	g.Tick(0, false)
-	uitest.Press(t, desk, "More")
-	pressIn(desk.Sheets[0].Content, "Find a room")
-	find := ui.To(ui.PageFind).Set("arrival", marketplace.ID{1}.String()).Set("arrive", "2026-11-25").Set("leave", "2026-12-25").Set("near", "RA201")
-	if want := []ui.Route{ui.ToID(ui.PageArrival, marketplace.ID{2}), find}; !slices.Equal(desk.Routes, want) {
-		t.Fatalf("went to %v, want %v", desk.Routes, want)
+	c := newCohort(t)
+	for row, want := range map[int]ui.Route{
+		0: ui.To(ui.PageFind).SetID("arrival", c.ikhidie).Set("arrive", "2027-01-09").Set("leave", "2027-02-06"),
+		2: ui.To(ui.PageFind).SetID("arrival", c.mercy).Set("arrive", "2027-02-18").Set("leave", "2027-03-18").Set("near", "RA201"),
+	} {
+		desk := show(c.Scheme, c.Founder, everyoneExpected)
+		grid(desk).OnActivated(1)
+		grid(desk).Tick(row, false)
+		uitest.Press(t, desk, "More")
+		pressIn(desk.Sheets[0].Content, "Find a room")
+		expect.Equal(t, desk.Routes, []ui.Route{ui.ToID(ui.PageArrival, c.dhruv), want})
 	}
 }
 
 func TestALeadSeesTheirOwnOrganisationsArrivals(t *testing.T) {
-	desk, d := uitest.New(t), cohort()
-	desk.Person.Roles = marketplace.RoleLead
-	desk.Put(arrivals.New(desk, listing(desk, d), ui.To(ui.PageArrivals)))
-	if d.asked[0].Org != "RA2" {
-		t.Fatalf("asked for %q", d.asked[0].Org)
-	}
+	c := newCohort(t)
+	lead := c.Join("Sam Hart", "RA2", m.RoleLead)
+	expect.Equal(t, listed(show(c.Scheme, lead, everyoneExpected)), "Ikhidie Mercy")
 }
 
 func TestPastedRowsGoToTheImport(t *testing.T) {
-	desk := uitest.New(t)
-	s := arrivals.New(desk, listing(desk, &data{}), ui.To(ui.PageArrivals))
-	desk.Put(s)
-	s.(ui.Paster).Pasted("ref\tgiven_name\nA1\tAmara")
-	if len(desk.Routes) != 1 || desk.Routes[0].Get("from") != "clipboard" {
-		t.Fatalf("went to %v", desk.Routes)
-	}
+	s := smallscheme.New(t)
+	desk := s.Desk(s.Founder)
+	screen := arrivals.Open(desk, s.Founder.Store, everyoneExpected)
+	desk.Put(screen)
+	screen.(ui.Paster).Pasted("ref\tgiven_name\nA1\tAmara")
 	uitest.Press(t, desk, "Import a file")
-	if desk.Routes[1].Page != ui.PageImport {
-		t.Fatalf("went to %v", desk.Routes)
-	}
+	importer := ui.To(ui.PageImport).Set("what", "arrivals")
+	expect.Equal(t, desk.Routes, []ui.Route{importer.Set("from", "clipboard"), importer})
 }

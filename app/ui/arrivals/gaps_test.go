@@ -1,170 +1,168 @@
 package arrivals_test
 
 import (
-	"context"
-	"strings"
+	"slices"
 	"testing"
-	"time"
 
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/arrivals"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/feature/resident"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/smallscheme"
 	m "settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/today"
 )
 
-type gapData struct {
-	fakeStore
-	list m.GapList
+var byName = ui.To(ui.PageArrivals).Set("show", "gaps").Set("sort", "name")
+
+// trio is Anju and José, who land together on 14 January, and Kofi, who lands later. Only Anju has a bed.
+type trio struct {
+	*smallscheme.Scheme
+	anju, jose, kofi, stay m.ID
 }
 
-func (d *gapData) Gaps(context.Context, m.GapFilter) (m.GapList, error) { return d.list, nil }
-
-func (d *gapData) Members(context.Context) ([]m.MemberRow, error) { return nil, nil }
-
-func (*gapData) CountArrivals(context.Context, m.ArrivalFilter) (int, error) { return 0, nil }
-
-type overview struct {
-	gapData
-	asked today.OverviewFilter
+func newTrio(t *testing.T, kofiLandsIn m.Date) trio {
+	t.Helper()
+	s := trio{Scheme: smallscheme.New(t)}
+	s.anju = s.Do(s.Founder, flying(s.Scheme, "Anju", "AI 131", 9)).Subjects[0]
+	s.jose = s.Do(s.Founder, flying(s.Scheme, "José", "AI 131", 9)).Subjects[0]
+	s.kofi = s.Do(s.Founder, flying(s.Scheme, "Kofi", "BA 78", kofiLandsIn)).Subjects[0]
+	s.stay = s.Book(s.Room(s.Member("Pat Lane")), s.anju, 9)
+	return s
 }
 
-// Overview has two people on one flight, of whom the first has a bed, and a third on another.
-func (d *overview) Overview(_ context.Context, f today.OverviewFilter) (all []today.Person, _ error) {
-	d.asked = f
-	for i, name := range []string{"Anju Kurian", "José Rizal", "Kofi Ansah"} {
-		lands := m.InstantOf(time.Date(2027, 1, 14+i/2, 6, 30, 0, 0, time.UTC))
-		all = append(all, today.Person{
-			GapRow: m.GapRow{Arrival: m.ID{byte(i + 1)}, Name: name, Org: "RA2", Lands: lands}, Airport: "LHR", Flight: []string{"AI 131", "BA 78"}[i/2],
-			Ready: m.Readiness{m.WantBed: {Label: "No bed"}, m.WantPickup: {Label: "No pickup"}, m.WantPack: {Label: "Not sent"}},
-		})
-	}
-	all[0].Ready[m.WantBed] = m.Provided{State: m.ProvisionDone, Label: "Confirmed"}
-	return all, nil
-}
+func (s trio) open(r ui.Route) *uitest.Desk { return show(s.Scheme, s.Founder, r) }
 
-func openGrid(t *testing.T, r ui.Route) (*uitest.Desk, *overview) {
-	desk, d := uitest.New(t), &overview{}
-	desk.Put(arrivals.Open(desk, listing(desk, d), r))
-	return desk, d
-}
-
-func selectAll(desk *uitest.Desk) { uitest.All[*xwidget.CheckBox](desk.Page())[0].Tapped(nil) }
-
-func pressIn(o fyne.CanvasObject, text string) {
-	uitest.Find(o, func(b *xwidget.Button) bool { return b.Text == text }).Tapped(nil)
+// actOnAll selects everyone, and opens one of the rarer actions.
+func (s trio) actOnAll(action string) *uitest.Desk {
+	s.T.Helper()
+	desk := s.open(byName)
+	selectAll(desk)
+	uitest.Press(s.T, desk, "More")
+	pressIn(desk.Sheets[0].Content, action)
+	return desk
 }
 
 func TestAnActionIsOnlyForThoseWhoNeedIt(t *testing.T) {
-	desk, d := openGrid(t, ui.To(ui.PageArrivals).Set("show", "gaps").Set("days", "56"))
-	expect.Equal(t, d.asked.Within, 56)
-	uitest.Wants(t, desk.Page(), "3 people at all trusts. 2 need a bed.", "14 Jan, 06:30", "LHR AI 131", "Confirmed")
+	s := newTrio(t, 56)
+	s.Guest("Later", 57)
+	desk := s.open(byName.Set("days", "56"))
+	uitest.Wants(t, desk.Page(), "3 people listed. 1 needs a bed within 5 weeks, 1 later.", "14 Jan, 06:30", "LHR AI 131", "With Pat Lane")
 	selectAll(desk)
 	uitest.Press(t, desk, "Find beds (2)")
-	expect.Equal(t, desk.Routes[0], ui.To(ui.PageCohort).WithPeople([]m.ID{{2}, {3}}))
+	expect.Equal(t, desk.Routes[0], ui.To(ui.PageCohort).WithPeople([]m.ID{s.jose, s.kofi}))
 
-	back, _ := openGrid(t, desk.Noted[len(desk.Noted)-1])
+	back := s.open(desk.Noted[len(desk.Noted)-1])
 	uitest.Wants(t, back.Page(), "3 selected", "Find drivers (3)")
 }
 
 func TestATaxiIsEnteredOnceForEveryone(t *testing.T) {
-	desk, _ := openGrid(t, ui.To(ui.PageArrivals))
-	selectAll(desk)
-	uitest.Press(t, desk, "More")
-	uitest.Find(desk.Sheets[0].Content, func(b *xwidget.Button) bool { return strings.HasPrefix(b.Text, "Record pickups") }).OnTapped()
+	s := newTrio(t, 10)
+	desk := s.actOnAll("Record pickups arranged outside Settle (3)")
 	for i, text := range []string{"Wey Cars", "01632 960160", "The trust"} {
-		uitest.All[*xwidget.TextField](desk.Dialogs[0].Content)[i].SetText(text)
+		uitest.All[*xwidget.TextField](desk.LastDialog().Content)[i].SetText(text)
 	}
-	desk.Dialogs[0].Verbs[1].Do()
-	for _, i := range []int{1, 3} {
-		p := m.Personal{Given: "Ada"}
-		desk.Done[0].(m.Batch).Commands[i].(m.EditPersonal).Edit(&p)
-		expect.Equal(t, p, m.Personal{Given: "Ada", Taxi: "Wey Cars", TaxiPhone: "01632 960160", TaxiFare: "The trust"})
+	uitest.Answer(t, desk, "Mark as arranged")
+	for guest, want := range map[m.ID]m.Personal{
+		s.anju: {Given: "Anju", Flight: "AI 131"}, s.jose: {Given: "José", Flight: "AI 131"}, s.kofi: {Given: "Kofi", Flight: "BA 78"},
+	} {
+		want.Family, want.Taxi, want.TaxiPhone, want.TaxiFare = "Example", "Wey Cars", "01632 960160", "The trust"
+		saved := s.Arrival(guest)
+		expect.Equal(t, saved.Personal, want)
+		expect.Equal(t, saved.PickupArranged, true)
 	}
 }
 
 func TestSomeoneOutsideSettleCanSupportSeveralPeople(t *testing.T) {
-	desk, _ := openGrid(t, ui.To(ui.PageArrivals))
+	s := newTrio(t, 10)
+	desk := s.open(byName)
 	keys := grid(desk).FocusTarget()
 	for _, key := range []fyne.KeyName{fyne.KeyDown, fyne.KeyDown, fyne.KeySpace} {
 		keys.TypedKey(&fyne.KeyEvent{Name: key})
 	}
 	grid(desk).Tick(2, true)
 	uitest.Press(t, desk, "Assign team (2)")
-	form := desk.Dialogs[0]
-	form.Verbs[1].Do()
-	uitest.Wants(t, form.Content, "José Rizal and Kofi Ansah", "Select a colleague, or enter a name")
+	uitest.Answer(t, desk, "Save")
+	form := desk.LastDialog().Content
+	uitest.Wants(t, form, "José Example and Kofi Example", "Select a colleague, or enter a name")
 	expect.Len(t, desk.Done, 0)
-	uitest.All[*xwidget.TextField](form.Content)[0].SetText("Frances Doyle")
-	form.Verbs[1].Do()
-	expect.Equal(t, desk.Done[0].(m.Batch).Commands, []m.Command{
-		m.NameTeam{Arrival: m.ID{2}, Role: m.TeamPastoral, Name: "Frances Doyle"}, m.NameTeam{Arrival: m.ID{3}, Role: m.TeamPastoral, Name: "Frances Doyle"},
-	})
+	uitest.All[*xwidget.TextField](form)[0].SetText("Frances Doyle")
+	uitest.Answer(t, desk, "Save")
+	for guest, want := range map[m.ID]string{s.anju: "", s.jose: "Frances Doyle", s.kofi: "Frances Doyle"} {
+		expect.Equal(t, journeyOf(t, s.Scheme, guest).Team[m.TeamPastoral].Name, want)
+	}
 }
 
 func TestNobodyStartsWorkBeforeTheyLand(t *testing.T) {
-	desk, _ := openGrid(t, ui.To(ui.PageArrivals))
-	selectAll(desk)
-	uitest.Press(t, desk, "More")
-	pressIn(desk.Sheets[0].Content, "Set the first working day (3)")
-	form := desk.Dialogs[0]
+	s := newTrio(t, 10)
+	desk := s.actOnAll("Set the first working day (3)")
 	for _, day := range []string{"14 1 2027", "18 1 2027"} {
 		expect.Len(t, desk.Done, 0)
-		uitest.All[*xwidget.DateField](form.Content)[0].SetText(day)
-		form.Verbs[1].Do()
+		uitest.All[*xwidget.DateField](desk.LastDialog().Content)[0].SetText(day)
+		uitest.Answer(t, desk, "Save")
 	}
-	expect.Equal(t, desk.Done[0].(m.Batch).Commands[2].(resident.Start).FirstDay, m.NewDate(2027, 1, 18))
+	for _, guest := range []m.ID{s.anju, s.jose, s.kofi} {
+		expect.Equal(t, journeyOf(t, s.Scheme, guest).Days[m.DayStart], m.NewDate(2027, 1, 18))
+	}
 }
 
 func TestOnePersonIsOfferedTheirBestAction(t *testing.T) {
-	desk, id := uitest.New(t), m.ID{1}
-	desk.Put(arrivals.Open(desk, listing(desk, &gapData{list: m.GapList{Rows: []m.GapRow{{
-		Arrival: id, Name: "Kofi Ansah", Lacks: []m.Lack{{Want: m.WantLead, Label: "no lead"}},
-		Act: m.Way{Label: "Choose someone", Do: m.NameTeam{Arrival: id}},
-	}}}}), ui.To(ui.PageArrivals)))
-	uitest.Wants(t, desk.Page(), "Kofi Ansah", "No lead")
+	s := smallscheme.New(t)
+	leaver := s.Join("Sam Hart", "RA2", m.RoleLead)
+	kofi := s.As(leaver).Guest("Kofi", 10)
+	s.Do(s.Founder, m.Batch{Commands: []m.Command{
+		m.Arrange{Arrival: kofi, Gap: m.GapBed},
+		m.Arrange{Arrival: kofi, Gap: m.GapPickup},
+		m.NameTeam{Arrival: kofi, Role: m.TeamPastoral, Name: "Frances Doyle"},
+	}})
+	s.Do(s.Founder, m.ChangeRoles{Person: leaver.Person, Org: "RA2", Roles: m.RoleHost, AtOnce: true})
+	desk := show(s, s.Founder, ui.To(ui.PageArrivals))
+	uitest.Wants(t, desk.Page(), "Kofi Example", "No lead")
 	selectAll(desk)
 	uitest.Press(t, desk, "More")
 	pressIn(desk.Sheets[0].Content, "Choose someone")
-	expect.Equal(t, desk.Routes[0].Get("do"), "lead")
+	expect.Equal(t, desk.Routes, []ui.Route{ui.ToID(ui.PageArrival, kofi).Set("do", "lead")})
 }
 
-// Journey has an induction, a private step, a legal check and an unanswered call due for everyone but Kofi.
-func (d *overview) Journey(_ context.Context, id m.ID) (m.Journey, error) {
-	j := m.Journey{Arrival: id, MayTick: true, Today: m.NewDate(2027, 2, 2), Tries: m.Tries{Count: 1}}
-	for _, s := range []m.JourneyStep{{Key: "induction"}, {Key: "osce_sat", Private: true}, {Key: "right_to_rent", Who: "host"}, {Key: "checkin_1"}} {
-		if id != (m.ID{3}) {
-			j.Steps = append(j.Steps, m.PlannedStep{JourneyStep: s, Chased: j.Today})
-		}
+// newLateTrio has let 4 weeks pass since Anju and José landed. Neither has answered a call, and Kofi is months away.
+func newLateTrio(t *testing.T) trio {
+	t.Helper()
+	s := newTrio(t, 200)
+	for _, key := range []string{"first_money", "right_to_rent", "checkin_1"} { // so that they are late, although not required
+		s.Do(s.Founder, journeyOf(t, s.Scheme, s.anju).Tick(key, m.StepPlanned, s.Today()+10))
 	}
-	return j, nil
+	s.Now = s.Now.AddDate(0, 0, 9+28)
+	s.Do(s.Founder, m.Batch{Commands: []m.Command{
+		m.MarkArrived{Booking: s.stay, On: m.NewDate(2027, 1, 14)}, m.RecordNoAnswer{Arrival: s.anju}, m.RecordNoAnswer{Arrival: s.jose},
+	}})
+	return s
 }
 
 func TestHomeCanOpenTheStepsOfSomePeople(t *testing.T) {
-	desk, _ := openGrid(t, ui.To(ui.PageArrivals).Set("show", "gaps").WithPeople([]m.ID{{1}}).Set("do", "steps"))
+	s := newLateTrio(t)
+	desk := s.open(byName.WithPeople([]m.ID{s.anju}).Set("do", "steps"))
 	expect.Len(t, desk.Dialogs, 1)
 	expect.Equal(t, desk.Dialogs[0].Title, "Mark steps as done")
+	uitest.Lacks(t, desk.Dialogs[0].Content, "José")
 }
 
 func TestStepsAreMarkedTogetherOnlyForThoseWhoHaveThemDue(t *testing.T) {
-	desk, _ := openGrid(t, ui.To(ui.PageArrivals))
-	selectAll(desk)
-	uitest.Press(t, desk, "More")
-	pressIn(desk.Sheets[0].Content, "Mark steps as done (3)")
-	form := desk.Dialogs[0]
-	form.Verbs[1].Do()
+	s := newLateTrio(t)
+	desk := s.actOnAll("Mark steps as done (3)")
+	uitest.Answer(t, desk, "Mark as done")
 	expect.Len(t, desk.Done, 0)
-	boxes := uitest.All[*xwidget.CheckBox](form.Content)
-	expect.Len(t, boxes, 1)
-	boxes[0].Tapped(nil)
-	form.Verbs[1].Do()
-	done := func(id m.ID) m.Command {
-		return m.TickStep{Arrival: id, Step: "induction", State: m.StepDone, On: m.DateOf(desk.Time)}
+
+	form, anju := desk.LastDialog().Content, journeyOf(t, s.Scheme, s.anju)
+	for key, why := range map[string]string{"first_money": "private", "right_to_rent": "the host's", "checkin_1": "unanswered"} {
+		expect.Equal(t, slices.Contains(anju.Late(0), anju.Step(key)), true, key, "is late")
+		expect.Lacks(t, uitest.Said(form), anju.Step(key).Title, why)
 	}
-	expect.Equal(t, desk.Done[0].(m.Batch).Commands, []m.Command{done(m.ID{1}), done(m.ID{2})})
+	uitest.Find(form, func(c *xwidget.CheckBox) bool { return c.Label == anju.Step("induction").Title }).Tapped(nil)
+	uitest.Answer(t, desk, "Mark as done")
+	done := func(guest m.ID) m.Command {
+		return m.TickStep{Arrival: guest, Step: "induction", State: m.StepDone, On: s.Today()}
+	}
+	expect.Equal(t, desk.Done[0].(m.Batch).Commands, []m.Command{done(s.anju), done(s.jose)})
+	expect.Equal(t, journeyOf(t, s.Scheme, s.jose).Step("induction").Status, m.StatusDone)
 }

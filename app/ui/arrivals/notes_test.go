@@ -1,35 +1,57 @@
 package arrivals_test
 
 import (
+	"slices"
 	"testing"
 
-	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/arrivals"
-	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/smallscheme"
 	m "settle.example/settle/marketplace"
 )
 
+// withFewLacks has 4 people who landed 12 days ago. Ada and Bea have 3 steps late, and nobody has heard from Ada.
+// All but Bea want some help. Only Ada has a buddy, who should have been in touch.
+func withFewLacks(t *testing.T) *smallscheme.Scheme {
+	t.Helper()
+	s := smallscheme.New(t)
+	ada, bea := s.Guest("Ada", 1), s.Guest("Bea", 1)
+	s.Match(s.Offer(s.Member("Liza Cruz"), m.OfferBuddy), ada)
+	s.Now = s.Now.AddDate(0, 0, 13)
+	cai, dev := s.Guest("Cai", -12), s.Guest("Dev", -12) // their steps were due before they were added
+	for guest, help := range map[m.ID]string{ada: "bank,gp", bea: "", cai: "bank", dev: "bank,gp"} {
+		s.Do(s.Founder, m.Batch{Commands: []m.Command{
+			m.RecordOwnHome{Arrival: guest},
+			m.NameTeam{Arrival: guest, Role: m.TeamPastoral, Name: "Frances Doyle"},
+			m.RecordAnswers{Arrival: guest, Texts: map[m.Field]string{m.FieldHelp: help}},
+		}})
+		var ticks m.Batch
+		j := journeyOf(t, s, guest)
+		for _, step := range j.Steps {
+			if step.Status == m.StatusLate && !slices.Contains([]string{"bank", "gp", "ni_number"}, step.Key) {
+				ticks.Commands = append(ticks.Commands, j.Tick(step.Key, m.StepNotNeeded, 0))
+			}
+		}
+		if guest != ada {
+			ticks.Commands = append(ticks.Commands, j.Tick(m.DayHeard, m.StepDone, 0))
+		}
+		s.Do(s.Founder, ticks)
+	}
+	return s
+}
+
 func TestCommonNotesOnlyShowWhereTheyAreTheReason(t *testing.T) {
 	const notesColumn, savedNotesColumn = 7, 10
-	silent := m.Lack{Want: m.WantContact, Label: "no contact for 12 days"}
-	late := m.Lack{Want: m.WantSteps, Label: "3 steps late"}
-	bank, gp := m.Lack{Want: m.WantHelp, Label: "no volunteer (Bank)"}, m.Lack{Want: m.WantHelp, Label: "no volunteer (GP)"}
-	data := &gapData{}
-	for i, lacks := range [][]m.Lack{{silent, bank, gp, late}, {late}, {bank}, {bank, gp}} {
-		data.list.Rows = append(data.list.Rows, m.GapRow{Arrival: m.ID{byte(i + 1)}, Name: "Kofi Ansah", Lacks: lacks})
-	}
+	s := withFewLacks(t)
 	for days, first := range map[string]string{
 		"":    "No contact for 12 days",
 		"now": "No contact for 12 days · 3 steps late · Waiting for 2 types of help",
 	} {
-		desk := uitest.New(t)
-		desk.Put(arrivals.Open(desk, listing(desk, data), ui.To(ui.PageArrivals).Set("days", days)))
-		for row, want := range []string{first, "3 steps late", "No volunteer (Bank)", "Waiting for 2 types of help"} {
+		desk := show(s, s.Founder, byName.Set("days", days))
+		for row, want := range []string{first, "3 steps late", "No volunteer (Bank account)", "Waiting for 2 types of help"} {
 			expect.Equal(t, grid(desk).Cells(row)[notesColumn].Text, want, days)
 		}
 		rows := savedRows(t, desk)
-		expect.Equal(t, rows[len(rows)-4][savedNotesColumn], "No contact for 12 days · No volunteer (Bank) · No volunteer (GP) · 3 steps late")
+		expect.Equal(t, rows[len(rows)-4][savedNotesColumn], "No contact for 12 days · No volunteer (Bank account) · No volunteer (GP registration) · 3 steps late")
 	}
 }
 

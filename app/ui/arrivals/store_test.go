@@ -57,11 +57,16 @@ func newScheme(t *testing.T) *world {
 	return w
 }
 
-func (w *world) open(on *storetest.Computer, choices string) *uitest.Desk {
+func (w *world) desk(on *storetest.Computer) *uitest.Desk {
 	desk := uitest.New(w.T)
 	me, err := on.Me(w.T.Context())
 	expect.NoError(w.T, err)
 	desk.Person, desk.Time = me, w.Now
+	return desk
+}
+
+func (w *world) open(on *storetest.Computer, choices string) *uitest.Desk {
+	desk := w.desk(on)
 	desk.Put(arrivals.Open(desk, on.Store, ui.Route{Page: ui.PageArrivals, With: choices}))
 	return desk
 }
@@ -182,9 +187,9 @@ func (s *countingStore) Roster(ctx context.Context, f roster.Filter) (roster.Lis
 }
 
 func TestRowsFarApartAreEachReadOnce(t *testing.T) {
-	w, desk := newWorld(t), uitest.New(t)
+	w := newWorld(t)
 	w.Do(w.office, m.Batch{Commands: slices.Repeat([]m.Command{w.arrival("Ada", "RA2", 3)}, 150)})
-	store := &countingStore{Store: w.office.Store}
+	desk, store := w.desk(w.office), &countingStore{Store: w.office.Store}
 	desk.Put(arrivals.Open(desk, store, ui.To(ui.PageArrivals)))
 	for _, row := range []int{60, 149, 60, 149} {
 		grid(desk).Cells(row)

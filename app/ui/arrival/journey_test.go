@@ -1,82 +1,77 @@
 package arrival_test
 
 import (
-	"context"
+	"strings"
 	"testing"
 
+	"fyne.io/fyne/v2"
+
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/arrival"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	m "settle.example/settle/marketplace"
 )
 
-func (d *data) Journey(_ context.Context, id marketplace.ID) (marketplace.Journey, error) {
-	due := d.d.At.Date() + 5
-	return marketplace.Journey{
-		Arrival: id, Lands: d.d.At, MayTick: d.d.Mine, Leads: d.d.Mine, Today: due + 2,
-		Answers: marketplace.Answers{Texts: map[marketplace.Field]string{marketplace.FieldMotives: "To learn"}},
-		Steps: []marketplace.PlannedStep{{
-			JourneyStep: marketplace.JourneyStep{Key: "bank", Title: "Open a bank account", Phase: "first week"}, Status: marketplace.StatusLate, Due: due, Chased: due,
-		}},
-	}, nil
-}
-
-func (*data) Arrivals(context.Context, marketplace.ArrivalFilter) ([]marketplace.ArrivalRow, error) {
-	return nil, nil
-}
-func (*data) Members(context.Context) ([]marketplace.MemberRow, error)    { return nil, nil }
-func (*data) Organisations(context.Context) ([]marketplace.OrgRow, error) { return nil, nil }
-
 func TestALateStepIsNotFolded(t *testing.T) {
-	desk := uitest.New(t)
-	desk.Put(arrival.New(desk, someone(), ui.ToID(ui.PageArrival, empty.Arrival)))
-	uitest.Wants(t, desk.Page(), "Open a bank account", "2 days late")
-	uitest.Press(t, desk, "Mark as done")
-	expect.Equal(t, desk.Done, []marketplace.Command{marketplace.TickStep{Arrival: empty.Arrival, Step: "bank", State: marketplace.StepDone}})
+	g := newGuest(t)
+	g.pass(landsIn + 7)
+	var row fyne.CanvasObject // the innermost box with both the step and a button
+	for _, box := range uitest.All[*fyne.Container](g.open().Page()) {
+		if uitest.Button(box, "Mark as done") != nil && strings.Contains(uitest.Painted(box), "Open a bank account") {
+			row = box
+		}
+	}
+	uitest.Wants(t, row, "Open a bank account", "2 days late")
+	uitest.Button(row, "Mark as done").Tapped(nil)
+	expect.Equal(t, g.journey().Step("bank").Status, m.StatusDone)
+}
+
+// answer opens the questionnaire of someone who has answered one question already, and answers another.
+func answer(t *testing.T, g guest) (*uitest.Desk, ui.Screen) {
+	t.Helper()
+	g.do(m.RecordAnswers{Arrival: g.id, Texts: map[m.Field]string{m.FieldMotives: "To learn"}})
+	desk, screen := show(g.Scheme, g.Founder, g.route().Set("do", "answers"))
+	field(t, desk, "Is anything worrying you?").Control.(*xwidget.TextField).SetText("The cold")
+	return desk, screen
+}
+
+// saveAnswer checks that only the new answer is sent, and that both are kept.
+func saveAnswer(t *testing.T, g guest, desk *uitest.Desk) {
+	t.Helper()
+	uitest.Press(t, desk, "Save answers")
+	expect.Equal(t, desk.Done[0].(m.Batch).Commands, []m.Command{m.RecordAnswers{Arrival: g.id, Texts: map[m.Field]string{m.FieldWorries: "The cold"}}})
+	expect.Equal(t, g.journey().Answers.Texts, map[m.Field]string{m.FieldMotives: "To learn", m.FieldWorries: "The cold"})
 }
 
 func TestTheQuestionnaireSurvivesAReloadAndSavesWhatChanged(t *testing.T) {
-	desk := uitest.New(t)
-	s := arrival.New(desk, someone(), ui.ToID(ui.PageArrival, empty.Arrival).Set("do", "answers"))
-	desk.Put(s)
-	uitest.Find(desk.Page(), func(f *xwidget.Field) bool { return f.Label == "Is anything worrying you?" }).Control.(*xwidget.TextField).SetText("The cold")
-	s.(ui.Reloader).Reload(marketplace.Change{})
-	uitest.Press(t, desk, "Save answers")
-	expect.Equal(t, desk.Done[0].(marketplace.Batch).Commands, []marketplace.Command{
-		marketplace.RecordAnswers{Arrival: empty.Arrival, Texts: map[marketplace.Field]string{marketplace.FieldWorries: "The cold"}},
-	})
-}
-
-type supported struct {
-	*data
-	by marketplace.TeamMember
-}
-
-func (d supported) Journey(ctx context.Context, id marketplace.ID) (marketplace.Journey, error) {
-	j, err := d.data.Journey(ctx, id)
-	j.Team[marketplace.TeamPastoral] = d.by
-	return j, err
+	g := newGuest(t)
+	desk, screen := answer(t, g)
+	screen.(ui.Reloader).Reload(m.Change{})
+	saveAnswer(t, g, desk)
 }
 
 func TestANewSupporterDoesNotInheritThePhoneNumber(t *testing.T) {
+	g := newGuest(t)
+	member := m.NameTeam{Person: g.Join("Beth Carver", "RA2", m.RoleHost).Person}
+	outsider := m.NameTeam{Name: "Beth Carver"}
 	for name, c := range map[string]struct {
-		member      marketplace.ID
+		was         m.NameTeam
 		typed, want string
 	}{
-		"instead of a member": {marketplace.ID{5}, "Nora Quill", ""},
-		"typed over a name":   {marketplace.ID{}, "N", ""},
-		"pasted over a name":  {marketplace.ID{}, "Ọla Quill", ""},
-		"a corrected name":    {marketplace.ID{}, "Beth Carvers", "07700 900802"},
+		"instead of a member": {member, "Nora Quill", ""},
+		"typed over a name":   {outsider, "N", ""},
+		"pasted over a name":  {outsider, "Ọla Quill", ""},
+		"a corrected name":    {outsider, "Beth Carvers", "07700 900802"},
 	} {
-		desk := uitest.New(t)
-		d := supported{someone(), marketplace.TeamMember{Named: true, Person: c.member, Name: "Beth Carver", Contact: "07700 900802"}}
-		desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, empty.Arrival).Set("do", marketplace.TeamPastoral.String())))
-		fields := uitest.All[*xwidget.TextField](desk.Dialogs[0].Content)
-		outsider, contact := fields[len(fields)-2], fields[len(fields)-1]
-		outsider.SetText(c.typed)
-		outsider.OnChanged(c.typed)
+		c.was.Arrival, c.was.Role, c.was.Contact = g.id, m.TeamPastoral, "07700 900802"
+		g.do(c.was)
+		desk, _ := show(g.Scheme, g.Founder, g.route().Set("do", m.TeamPastoral.String()))
+		fields := uitest.All[*xwidget.TextField](desk.LastDialog().Content)
+		typed, contact := fields[len(fields)-2], fields[len(fields)-1]
+		expect.Equal(t, contact.Text(), "07700 900802", name)
+		typed.SetText(c.typed)
+		typed.OnChanged(c.typed)
 		expect.Equal(t, contact.Text(), c.want, name)
 	}
 }

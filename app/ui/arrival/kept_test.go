@@ -5,52 +5,48 @@ import (
 	"time"
 
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/arrival"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	m "settle.example/settle/marketplace"
 )
 
 func TestAKeptFormShowsWhatChangedMeanwhile(t *testing.T) {
-	desk, d := uitest.New(t), someone()
-	s := arrival.New(desk, d, ui.ToID(ui.PageArrival, empty.Arrival))
-	desk.Put(s)
+	g := newGuest(t, withNeeds)
+	desk, screen := show(g.Scheme, g.Founder, g.route())
 	uitest.Press(t, desk, "Edit details")
 	clock := field(t, desk, "Landing time").Control.(*xwidget.ClockField)
 	clock.SetText("9:")
 	field(t, desk, "Staff group").Control.(*xwidget.Select).SetValue("midwife")
 	field(t, desk, "What do they need from a room?").Control.(*xwidget.CheckGroup).SetValues("step-free")
-	uitest.Return(s)
+	uitest.Return(screen)
 	expect.Len(t, desk.Toasts, 0)
 
-	d.d.At += 3 * 86400
-	d.d.Flight, d.d.Airport, d.d.Languages = "VS 412", "LGW", []string{"yo"}
-	d.d.Needs |= marketplace.NeedHalalKitchen
-	uitest.Return(s)
+	g.change(func(f *m.ArrivalFacts, p *m.Personal) {
+		f.At += 3 * 86400
+		p.Flight, f.Airport, f.Languages = "VS 412", "LGW", []string{"yo"}
+		f.Needs |= m.NeedHalalKitchen
+	})
+	uitest.Return(screen)
 	expect.Len(t, desk.Toasts, 1)
 	expect.Equal(t, field(t, desk, "Flight number").Control.(*xwidget.TextField).Text(), "VS 412")
-	expect.Contains(t, s.(ui.Leaver).Leave(), "not saved")
+	expect.Contains(t, screen.(ui.Leaver).Leave(), "not saved")
 	clock = field(t, desk, "Landing time").Control.(*xwidget.ClockField)
 	clock.SetText(clock.Text() + "30")
 
+	before := g.saved()
 	uitest.Press(t, desk, "Save changes")
-	want := d.d.Seen()
-	want.Facts.At = marketplace.InstantOf(time.Date(2026, 12, 11, 9, 30, 0, 0, time.UTC))
-	want.Facts.Group, want.Facts.Needs = "midwife", marketplace.NeedStepFree|marketplace.NeedHalalKitchen
-	expect.Equal[any](t, desk.Done[0], marketplace.ChangeArrival{Arrival: d.d.Arrival, Facts: want.Facts, Personal: &want.Personal, Was: d.d.Seen()})
+	want, after := before.Seen(), g.saved()
+	want.Facts.At = m.InstantOf(time.Date(2027, 1, 25, 9, 30, 0, 0, time.UTC))
+	want.Facts.Group, want.Facts.Needs = "midwife", m.NeedStepFree|m.NeedHalalKitchen
+	expect.Equal(t, after.Seen(), want)
 }
 
 func TestKeptQuestionsShowWhatChangedMeanwhile(t *testing.T) {
-	desk, d := uitest.New(t), someone()
-	s := arrival.New(desk, d, ui.ToID(ui.PageArrival, empty.Arrival).Set("do", "answers"))
-	desk.Put(s)
-	field(t, desk, "Is anything worrying you?").Control.(*xwidget.TextField).SetText("The cold")
-	d.d.Phone, d.d.Languages = "07700 900456", []string{"yo"}
-	uitest.Return(s)
+	g := newGuest(t)
+	desk, screen := answer(t, g)
+	g.change(func(f *m.ArrivalFacts, p *m.Personal) { p.Phone, f.Languages = "07700 900456", []string{"yo"} })
+	uitest.Return(screen)
 	uitest.Wants(t, desk.Page(), "07700 900456")
-	uitest.Press(t, desk, "Save answers")
-	expect.Equal(t, desk.Done[0].(marketplace.Batch).Commands, []marketplace.Command{
-		marketplace.RecordAnswers{Arrival: empty.Arrival, Texts: map[marketplace.Field]string{marketplace.FieldWorries: "The cold"}},
-	})
+	saveAnswer(t, g, desk)
 }

@@ -1,11 +1,8 @@
 package arrival_test
 
 import (
-	"context"
 	"testing"
 
-	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/arrival"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
@@ -13,79 +10,72 @@ import (
 )
 
 func TestLeavingTheTrustAsksWhenAndWhy(t *testing.T) {
-	desk := uitest.New(t)
-	desk.Put(arrival.New(desk, someone(), ui.ToID(ui.PageArrival, empty.Arrival)))
+	g := newGuest(t)
+	g.match("Joan Mensah", m.OfferBuddy)
+	g.pass(landsIn + 7)
+	desk := g.open()
 	uitest.Press(t, desk, "Close arrival")
-	uitest.All[*xwidget.RadioGroup](desk.Dialogs[0].Content)[0].SetValue("left")
-	desk.Dialogs[0].Verbs[1].Do()
+	uitest.Choose(t, desk, "Has left the trust")
+	uitest.Answer(t, desk, "Close arrival")
 	expect.Len(t, desk.Done, 0)
-	uitest.Wants(t, desk.Dialogs[1].Content, "their pastoral contact if that person is a coordinator")
-	uitest.All[*xwidget.Field](desk.Dialogs[1].Content)[1].Control.(*xwidget.TextField).SetText("A promotion")
-	desk.Dialogs[1].Verbs[1].Do()
-	expect.Equal(t, desk.Done, []m.Command{m.RecordLeaving{
-		Arrival: empty.Arrival, On: m.NewDate(2026, 12, 15), Why: "A promotion", Open: &m.Agreed{Pairings: []m.ID{{5}}},
-	}})
+	form := desk.LastDialog().Content
+	uitest.Wants(t, form, "their pastoral contact if that person is a coordinator")
+	uitest.All[*xwidget.Field](form)[1].Control.(*xwidget.TextField).SetText("A promotion")
+	uitest.Answer(t, desk, "Save and close arrival")
+	expect.Equal(t, g.journey().LeavingWords(), "Left the trust on 29 January 2027. Reason: “A promotion”")
+	expect.Equal(t, g.saved().Closed, true)
+	expect.Equal(t, g.saved().Pairings[0].State, m.PairingWithdrawn)
 }
 
 func TestSomeoneWhoMovedInIsTakenToHaveLeftTheTrust(t *testing.T) {
-	for want, arrived := range map[string]m.Date{"arrival_cancelled": 0, "left": m.NewDate(2026, 12, 8)} {
-		desk, d := uitest.New(t), someone()
-		d.d.Bookings = []m.BookingRow{{Booking: empty.Booking, ArrivedOn: arrived}}
-		desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, empty.Arrival)))
+	g := newGuest(t)
+	suggested := func() string {
+		desk := g.open()
 		uitest.Press(t, desk, "Close arrival")
-		expect.Equal(t, uitest.All[*xwidget.RadioGroup](desk.Dialogs[0].Content)[0].Value(), want)
+		return uitest.All[*xwidget.RadioGroup](desk.LastDialog().Content)[0].Value()
 	}
-}
-
-type housed struct{ *data }
-
-func (d housed) Journey(ctx context.Context, id m.ID) (m.Journey, error) {
-	j, err := d.data.Journey(ctx, id)
-	j.Home.State, j.StayEnds = m.HomeNotNeeded, m.NewDate(2026, 12, 9)
-	return j, err
+	stay := g.book(g.Member("Pat Lane"))
+	g.pass(landsIn + 1)
+	expect.Equal(t, suggested(), "arrival_cancelled")
+	g.do(m.MarkArrived{Booking: stay, On: g.Today() - 1})
+	expect.Equal(t, suggested(), "left")
 }
 
 func TestSomeoneWhoLivesHereHasNoLandingOrStay(t *testing.T) {
-	desk, d := uitest.New(t), someone()
-	d.d.Airport, d.d.Flight, d.d.Route, d.d.Pairings = "", "", m.RouteRefugee, nil
-	desk.Put(arrival.New(desk, housed{d}, ui.ToID(ui.PageArrival, empty.Arrival)))
-	uitest.Wants(t, uitest.Unfold(desk.Page()), "Next home", "Not needed")
-	uitest.Lacks(t, desk.Page(), "Landed", "Current stay ends")
+	g := newGuest(t, func(c *m.RecordArrival) { c.Facts.Airport, c.Personal.Flight, c.Facts.Route = "", "", m.RouteRefugee })
+	g.do(m.RecordOwnHome{Arrival: g.id})
+	g.pass(landsIn + 7)
+	page := uitest.Unfold(g.open().Page())
+	uitest.Wants(t, page, "Next home", "Not needed")
+	uitest.Lacks(t, page, "Landed", "Current stay ends")
 }
 
 func TestAnOwnHomeIsNotAnArrangedBed(t *testing.T) {
-	desk, d := uitest.New(t), someone()
-	d.d.Booking, d.d.Bookings, d.d.BedGap = m.ID{}, nil, m.Gap{}
-	d.d.BedArranged, d.d.OwnHome = true, true
-	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, empty.Arrival)))
-	uitest.Wants(t, desk.Page(), "Own home")
-	uitest.Lacks(t, desk.Page(), "Outside Settle")
+	g := newGuest(t)
+	g.do(m.RecordOwnHome{Arrival: g.id})
+	page := g.open().Page()
+	uitest.Wants(t, page, "Own home")
+	uitest.Lacks(t, page, "Outside Settle")
 }
 
 func TestAnOwnHomeSaysThatABookingsRentContinues(t *testing.T) {
-	desk, d := uitest.New(t), someone()
-	d.d.Bookings = []m.BookingRow{{Booking: empty.Booking, State: m.StateArrived, Dates: m.Range{To: m.NewDate(2027, 3, 1)}}}
-	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, empty.Arrival)))
+	g := newGuest(t)
+	g.moveIn(g.Member("Pat Lane"))
+	desk := g.open()
 	uitest.Press(t, desk, "Has their own home")
-	expect.Contains(t, desk.Asked[0].Body, "until 1 March 2027, and so will its rent")
-}
-
-type registering struct{ *data }
-
-func (d registering) Journey(ctx context.Context, id m.ID) (m.Journey, error) {
-	j, err := d.data.Journey(ctx, id)
-	j.Confidant, j.Stage = true, 1
-	return j, err
+	expect.Contains(t, desk.Asked[0].Body, "until 19 February 2027, and so will its rent")
 }
 
 func TestAStageOfRegistrationIsSavedPrivately(t *testing.T) {
-	desk := uitest.New(t)
-	desk.Put(arrival.New(desk, registering{someone()}, ui.ToID(ui.PageArrival, empty.Arrival)))
+	g := newGuest(t, func(c *m.RecordArrival) { c.Facts.Group = "msw" })
+	g.do(g.journey().SetStage(1))
+	desk := g.open()
 	uitest.Wants(t, uitest.Unfold(desk.Page()), "Preparing for the English test")
 	uitest.Press(t, desk, "Edit stage")
-	uitest.All[*xwidget.Select](desk.Dialogs[0].Content)[0].Selected = 2
-	desk.Dialogs[0].Verbs[1].Do()
+	uitest.All[*xwidget.Select](desk.LastDialog().Content)[0].Selected = 2
+	uitest.Answer(t, desk, "Save")
 	expect.Equal(t, desk.Done[0].(m.Batch).Commands, []m.Command{
-		m.TickStep{Arrival: empty.Arrival, Step: "registration_stage_exams", State: m.StepDone, Private: true},
+		m.TickStep{Arrival: g.id, Step: "registration_stage_exams", State: m.StepDone, Private: true},
 	})
+	expect.Equal(t, g.journey().Stage, 2)
 }

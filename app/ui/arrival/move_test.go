@@ -3,25 +3,31 @@ package arrival_test
 import (
 	"testing"
 
-	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/arrival"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/storetest"
 	m "settle.example/settle/marketplace"
 )
 
 func TestAWaitingMoveIsShownAndCanBeCancelled(t *testing.T) {
-	desk, d := uitest.New(t), someone()
-	d.d.MovingTo = "RTP"
-	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, empty.Arrival)))
+	g := newGuest(t)
+	lead := g.Join("Sam Hart", "RA2", m.RoleLead)
+	g.Online = []*storetest.Computer{lead} // a coordinator's computer would carry it out
+	g.Do(lead, m.MoveArrival{Arrival: g.id, Org: "RTP"})
+	desk, _ := show(g.Scheme, lead, g.route())
 	uitest.Wants(t, desk.Page(), "This person is moving to Surrey and Sussex")
 	uitest.Press(t, desk, "Cancel the move")
-	expect.Equal(t, desk.Done, []m.Command{m.MoveArrival{Arrival: empty.Arrival, Org: "RA2"}})
+	g.Online = append(g.Online, g.Founder)
+	g.Share()
+	expect.Equal(t, g.saved().Org, "RA2")
+	expect.Equal(t, g.saved().MovingTo, "")
 }
 
 func TestAFormerTrustIsToldWhereThePersonWent(t *testing.T) {
-	desk, d := uitest.New(t), someone()
-	d.d.Org, d.d.Mine, d.d.MovedAway = "RTP", false, true
-	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, empty.Arrival)))
+	g := newGuest(t)
+	lead := g.Join("Sam Hart", "RA2", m.RoleLead)
+	g.Do(lead, m.MoveArrival{Arrival: g.id, Org: "RTP"})
+	desk, _ := show(g.Scheme, lead, g.route())
 	uitest.Wants(t, desk.Page(), "This person has moved to Surrey and Sussex")
+	uitest.Lacks(t, desk.Page(), "Ikhidie")
 }

@@ -1,111 +1,128 @@
 package arrival_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/arrival"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
 )
 
 func TestThePageStartsWithFlightBedAndPhone(t *testing.T) {
-	desk, d := uitest.New(t), someone()
-	d.d.Phone, d.d.Terminal, d.d.Booking, d.d.HasPickup, d.d.Pickup = "07700 900456", "5", empty.Booking, true, m.PairingAccepted
-	d.d.Bookings = []m.BookingRow{{Booking: empty.Booking, RoomTitle: "Loft room", State: m.StateConfirmed}}
-	d.d.BedState = m.StateConfirmed
-	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, empty.Arrival)))
-	first := uitest.All[*xwidget.Card](desk.Page())[0]
-	uitest.Wants(t, first, "Lands on 8 December at 06:05", "BA 74", "London Heathrow, terminal 5", "Loft room", "Confirmed", "Tom Bright")
+	g := newGuest(t, func(c *m.RecordArrival) { c.Personal.Phone, c.Personal.Terminal = "07700 900456", "5" })
+	notices, err := g.Founder.Notices(t.Context(), g.book(g.Member("Pat Lane")))
+	expect.NoError(t, err)
+	g.do(notices[len(notices)-1].Told(m.InstantOf(g.Now)))
+	g.match("Tom Bright", m.OfferPickup)
+	desk := g.open()
+	cards := uitest.All[*xwidget.Card](desk.Page())
+	uitest.Wants(t, cards[0], "Next stay is with Pat Lane from Friday 22 January", "Confirmed")
+	uitest.Wants(t, cards[1], "Lands on 22 January at 06:05", "BA 74", "London Heathrow, terminal 5", "Tom Bright")
 	uitest.Wants(t, desk.Page(), "07700 900456")
 	expect.Equal(t, desk.Window().Canvas().Focused().(*xwidget.Button).Kind, xwidget.Primary)
 }
 
 func TestARoomIsSoughtFromTodayForTheUsualStay(t *testing.T) {
-	desk, d := uitest.New(t), someone()
-	d.d.Nights, desk.Time = 0, d.d.At.Time().AddDate(0, 0, 5)
-	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, empty.Arrival)))
+	g := newGuest(t, func(c *m.RecordArrival) { c.Facts.Nights = 0 })
+	g.pass(landsIn + 5)
+	desk := g.open()
 	uitest.Press(t, desk, "Find a room")
-	expect.Equal(t, desk.Routes[0].Get("arrive")+" "+desk.Routes[0].Get("leave"), "2026-12-13 2027-01-05")
+	expect.Equal(t, desk.Routes[0].Get("arrive")+" "+desk.Routes[0].Get("leave"), "2027-01-27 2027-02-19")
+}
+
+// taskTitle returns the title of the guest's task of some kind.
+func taskTitle(t *testing.T, g guest, kind m.TaskKind) string {
+	t.Helper()
+	tasks := slices.DeleteFunc(g.saved().Tasks, func(task m.Task) bool { return task.Kind != kind })
+	expect.Len(t, tasks, 1, kind)
+	return tasks[0].Title
 }
 
 func TestARowReplacesOnlyATaskThatRepeatsIt(t *testing.T) {
-	search := m.Way{Label: "Find a room", Do: m.RequestBooking{Arrivals: []m.ID{{1}}}, Open: true}
-	arrange := m.Way{Label: "Mark as arranged", Do: m.Arrange{Arrival: empty.Arrival, Gap: m.GapBed}}
 	for name, test := range map[string]struct {
-		cause            m.GapCause
-		traceable, shown bool
+		happens func(guest)
+		shown   bool
+		search  string
 	}{
-		"never sought":    {},
-		"cancelled":       {cause: m.CauseCancelled, shown: true},
-		"could be traced": {traceable: true, shown: true},
+		"never sought": {func(guest) {}, false, "Find a room"},
+		"cancelled": {func(g guest) {
+			g.do(m.CancelBooking{Booking: g.book(g.Member("Pat Lane")), Side: m.SideHost, Reason: m.ReasonPlansChanged})
+		}, true, "Find a room"},
+		"could be traced": {func(g guest) {
+			host := g.Join("Hana Host", "RA2", m.RoleHost).Person
+			stay := g.book(host)
+			g.do(safety.StopPlacements{Subject: host})
+			g.do(m.CancelBooking{Booking: stay, Side: m.SideGuest, Reason: m.ReasonPlansChanged})
+		}, true, "Find a host to phone"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			desk, d := uitest.New(t), someone()
-			d.d.BedGap, d.d.Traceable = m.Gap{Kind: m.GapBed, All: true, Cause: test.cause}, test.traceable
-			d.d.Tasks = []m.Task{{Kind: m.TaskPlaceArrival, Title: "About the bed"}, {Kind: m.TaskGiveBack, Title: "A second driver"}}
-			d.d.Tasks[0].MendedBy([]m.Way{search, arrange})
-			desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, empty.Arrival)))
-			uitest.Wants(t, desk.Page(), "No bed", "Mark as arranged", "A second driver")
-			expect.Equal(t, strings.Contains(uitest.Said(desk.Page()), "About the bed"), test.shown)
-			expect.Equal(t, uitest.Button(desk.Page(), "Find a room").Kind, xwidget.Primary)
+			g := newGuest(t)
+			test.happens(g)
+			page := g.open().Page()
+			uitest.Wants(t, page, "No bed", "Mark as arranged", test.search)
+			expect.Equal(t, strings.Contains(uitest.Said(page), taskTitle(t, g, m.TaskPlaceArrival)), test.shown)
+			expect.Equal(t, uitest.Button(page, test.search).Kind, xwidget.Primary)
 		})
 	}
 }
 
+func TestATaskThatBelongsToNoRowIsShown(t *testing.T) {
+	g := newGuest(t)
+	g.match("Tom Bright", m.OfferPickup)
+	g.do(m.Arrange{Arrival: g.id, Gap: m.GapPickup})
+	uitest.Wants(t, g.open().Page(), taskTitle(t, g, m.TaskGiveBack))
+}
+
 func TestAGuestWhoHasMovedInNeedsNoDriver(t *testing.T) {
-	desk, d := uitest.New(t), someone()
-	today := m.DateOf(desk.Now())
-	d.d.At, d.d.Pairings, d.d.PickupGap = m.LandingOn(today), nil, m.Gap{Kind: m.GapPickup}
-	d.d.Bookings = []m.BookingRow{{Booking: empty.Booking, State: m.StateArrived, ArrivedOn: today}}
-	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, empty.Arrival)))
-	uitest.Wants(t, desk.Page(), "Landed on")
-	uitest.Lacks(t, desk.Page(), "No pickup", "Who will meet them?")
+	g := newGuest(t, func(c *m.RecordArrival) { c.Facts.At = m.LandingOn(c.Facts.At.Date()) })
+	stay := g.book(g.Member("Pat Lane"))
+	g.pass(landsIn)
+	g.Now = g.Now.Add(5 * time.Hour)
+	uitest.Wants(t, g.open().Page(), "No pickup", "Who will meet them?")
+	g.do(m.MarkArrived{Booking: stay, On: g.Today()})
+	page := g.open().Page()
+	uitest.Wants(t, page, "Landed on")
+	uitest.Lacks(t, page, "No pickup", "Who will meet them?")
 }
 
 func TestAFlightCanBeAddedAfterThePickupIsArranged(t *testing.T) {
 	for _, airport := range []string{"", "LHR"} {
-		desk, d := uitest.New(t), someone()
-		d.d.At, d.d.Airport = m.LandingOn(m.DateOf(desk.Now())+10), airport
-		d.d.Pairings, d.d.PickupArranged = nil, true
-		desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, empty.Arrival)))
-		expect.Equal(t, strings.Contains(uitest.Said(desk.Page()), "Add flight"), airport == "", airport)
+		g := newGuest(t, func(c *m.RecordArrival) { c.Facts.Airport = airport })
+		g.do(m.Arrange{Arrival: g.id, Gap: m.GapPickup})
+		expect.Equal(t, strings.Contains(uitest.Said(g.open().Page()), "Add flight"), airport == "", airport)
 	}
 }
 
 func TestWhoMeetsThemIsNotMissedAfterTheLandingDay(t *testing.T) {
-	for daysAfter, shown := range []bool{true, false} {
-		desk, d := uitest.New(t), someone()
-		lands := d.d.At.Date()
-		desk.Time = d.d.At.Time().AddDate(0, 0, daysAfter)
-		d.d.Pairings, d.d.PickupArranged = nil, true
-		d.d.Arranged = []m.Arrangement{{Gap: m.GapPickup, Days: m.Range{From: lands, To: lands + 1}}}
-		desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, empty.Arrival)))
-		expect.Equal(t, strings.Contains(uitest.Said(desk.Page()), "does not say who will meet"), shown, daysAfter)
-	}
+	g := newGuest(t)
+	g.do(m.Arrange{Arrival: g.id, Gap: m.GapPickup})
+	g.pass(landsIn)
+	g.Now = g.Now.Add(5 * time.Hour)
+	uitest.Wants(t, g.open().Page(), "does not say who will meet")
+	g.pass(1)
+	uitest.Lacks(t, g.open().Page(), "does not say who will meet")
 }
 
 func TestRemovingAPickupSaysWhoToTell(t *testing.T) {
-	desk, d := uitest.New(t), someone()
-	lands := d.d.At.Date()
-	desk.Time = d.d.At.Time().AddDate(0, 0, -2)
-	d.d.Pairings, d.d.PickupArranged = nil, true
-	d.d.Personal.MetBy, d.d.Personal.MetByPhone = "Sue Lamb", "07700 900301"
-	d.d.Arranged = []m.Arrangement{{Gap: m.GapPickup, Days: m.Range{From: lands, To: lands + 1}}}
-	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, empty.Arrival)))
-	uitest.Button(desk.Page(), "Remove").Tapped(nil)
+	g := newGuest(t)
+	g.do(m.Arrange{Arrival: g.id, Gap: m.GapPickup})
+	g.do(m.EditPersonal{Arrival: g.id, Edit: func(p *m.Personal) { p.MetBy, p.MetByPhone = "Sue Lamb", "07700 900301" }})
+	desk := g.open()
+	desk.SayYes = true
+	uitest.Press(t, desk, "Remove")
 	expect.Len(t, desk.Asked, 1)
 	expect.Contains(t, desk.Asked[0].Body, "Sue Lamb, 07700 900301")
+	expect.Equal(t, g.saved().PickupArranged, false)
 }
 
 func TestTheFlightCanBeCopiedFromAConfidentialPage(t *testing.T) {
-	desk := uitest.New(t)
-	desk.Put(arrival.New(desk, someone(), ui.ToID(ui.PageArrival, empty.Arrival)))
-	uitest.Press(t, desk, "Copy flight details")
-	expect.Contains(t, fyne.CurrentApp().Clipboard().Content(), "Lands on 8 December at 06:05", "London Heathrow", "BA 74")
+	uitest.Press(t, newGuest(t).open(), "Copy flight details")
+	expect.Equal(t, fyne.CurrentApp().Clipboard().Content(), "Lands on 22 January at 06:05 · London Heathrow · BA 74")
 }

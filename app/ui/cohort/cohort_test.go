@@ -10,28 +10,50 @@ import (
 	page "settle.example/settle/app/ui/cohort"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/smallscheme"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/sqlite"
 )
 
-// fake has two people for the same nights, and rooms 1.1 and 8.9 km from their work.
-type fake []m.CallRow
+// market has two people for the same nights, and rooms about 1 and 5 miles from their work.
+type market struct {
+	*smallscheme.Scheme
+	people      map[string]m.ID
+	attic, barn m.ID
+}
 
-func (f fake) Calls(context.Context) ([]m.CallRow, error) { return f, nil }
-
-func (fake) Market(context.Context) (*cohort.Market, error) {
-	market, stay := &cohort.Market{}, m.Range{From: m.NewDate(2027, 3, 1), To: m.NewDate(2027, 3, 29)}
-	for i, name := range []string{"Anu", "Ben"} {
-		id := m.ID{byte(1 + i)}
-		market.People = append(market.People, cohort.Person{
-			ArrivalRow: m.ArrivalRow{Arrival: id, Name: name, Site: "H", Nights: 28}, Stay: stay, Missing: []m.Range{stay}, Work: assets.Place{Code: "H"}, Mine: true,
-		})
-		room := &m.Room{ID: id, Week: m.Pence(9000 + 1200*i), Facts: m.RoomFacts{Cell: m.Cell{Lat: int32(1 + 7*i)}}}
-		market.Rooms = append(market.Rooms, cohort.Room{Room: room, Title: []string{"Attic", "Barn"}[i], Free: []m.Range{stay}})
+func newMarket(t *testing.T) market {
+	t.Helper()
+	s := smallscheme.New(t)
+	person := func(name string) m.ID {
+		facts := m.ArrivalFacts{Site: "RA201", Group: "nurse", At: m.LandingOn(m.NewDate(2027, 3, 1)), Airport: "LHR", Nights: 28}
+		return s.Do(s.Founder, m.RecordArrival{Facts: facts, Personal: m.Personal{Given: name}}).Subjects[0]
 	}
-	return market, nil
+	room := func(title, host string, north int32, week m.Pence) m.ID {
+		return s.Room(s.Member(host), func(c *m.ListRoom) {
+			c.Words.Title, c.Week = title, week
+			c.Facts.Cell.Lat += north
+		})
+	}
+	people := map[string]m.ID{"Anu": person("Anu"), "Ben": person("Ben")}
+	return market{s, people, room("Attic", "Pat Lane", 0, 9000), room("Barn", "Ruth Bell", 7, 10200)}
+}
+
+// desk is the founder's window, on which nothing may fail.
+func (s market) desk() *uitest.Desk {
+	d := s.Desk(s.Founder)
+	s.T.Cleanup(func() { expect.Len(s.T, d.Failed, 0) })
+	return d
+}
+
+// requested returns the rooms that have been requested for someone.
+func (s market) requested(guest m.ID) (rooms []m.ID) {
+	for _, b := range s.Arrival(guest).Bookings {
+		rooms = append(rooms, b.Room)
+	}
+	return rooms
 }
 
 func sheet(d *uitest.Desk) fyne.CanvasObject { return d.Sheets[len(d.Sheets)-1].Content }
@@ -41,27 +63,36 @@ func pressInSheet(d *uitest.Desk, text string) {
 }
 
 func TestWidenChooseComeBackAndAsk(t *testing.T) {
-	d := uitest.New(t)
+	s := newMarket(t)
+	d := s.desk()
 	d.SayYes = true
-	d.Put(page.New(d, fake{}, ui.To(ui.PageCohort).Set("within", "5")))
+	d.Put(page.New(d, s.Founder.Store, ui.To(ui.PageCohort).Set("within", "5")))
 	uitest.Wants(t, d.Page(), "1 without a bed", "Someone else needs the only available room")
 	uitest.Press(t, d, "View suggestions")
 	uitest.Wants(t, sheet(d), "Search within 6 miles", "1 more person would have a bed")
 	pressInSheet(d, "Apply change")
-	uitest.All[*xwidget.Grid](d.Page())[0].OnActivated(1)
-	uitest.Wants(t, sheet(d), "Anu would move to another room (about 5 miles further away, £12.00 a week more)")
+	grid, barnRow := uitest.All[*xwidget.Grid](d.Page())[0], 0
+	if grid.Cells(0)[1].Text != "Barn" { // their needs are the same, so either may have it
+		barnRow = 1
+	}
+	inBarn := grid.Cells(barnRow)[0].Text
+	inAttic := grid.Cells(1 - barnRow)[0].Text
+	grid.OnActivated(barnRow)
+	uitest.Wants(t, sheet(d), inAttic+" would move to another room (about 4 miles further away, £12.00 a week more)")
 	pressInSheet(d, "Choose room")
 
-	d.Put(page.New(d, fake{}, ui.To(ui.PageCohort)))
+	d.Put(page.New(d, s.Founder.Store, ui.To(ui.PageCohort)))
 	uitest.Wants(t, d.Page(), "Pinned by you")
 	expect.Len(t, d.Done, 0)
 	uitest.Press(t, d, "Ask 2 hosts")
-	expect.Equal(t, d.Done[0].(m.Batch).Commands[1].(m.CallHosts).Rooms, []m.ID{{1}})
+	expect.Equal(t, s.requested(s.people[inBarn]), []m.ID{s.attic})
+	expect.Equal(t, s.requested(s.people[inAttic]), []m.ID{s.barn})
 }
 
 func TestAWrongDateTakesTheProposalAway(t *testing.T) {
-	d := uitest.New(t)
-	d.Put(page.New(d, fake{}, ui.To(ui.PageCohort)))
+	s := newMarket(t)
+	d := s.desk()
+	d.Put(page.New(d, s.Founder.Store, ui.To(ui.PageCohort)))
 	days := uitest.All[*xwidget.DateField](d.Page())
 	for _, c := range [][3]string{{"", "31/4/2027", "Arriving before:"}, {"1/5/2027", "1/3/2027", "after 1 May 2027"}, {"", "", "2 matched to a bed"}} {
 		for i, day := range days {
@@ -76,7 +107,7 @@ func TestAWrongDateTakesTheProposalAway(t *testing.T) {
 
 // slowMarket lets the user act while the market is being read.
 type slowMarket struct {
-	fake
+	*sqlite.Store
 	meanwhile func()
 }
 
@@ -85,14 +116,12 @@ func (s *slowMarket) Market(ctx context.Context) (*cohort.Market, error) {
 		s.meanwhile = nil
 		act()
 	}
-	if ctx.Err() != nil {
-		return nil, ctx.Err()
-	}
-	return s.fake.Market(ctx)
+	return s.Store.Market(ctx)
 }
 
 func TestStoppingDoesNotWaitForTheMarket(t *testing.T) {
-	d, data := uitest.New(t), &slowMarket{}
+	s := newMarket(t)
+	d, data := s.desk(), &slowMarket{Store: s.Founder.Store}
 	d.Put(page.New(d, data, ui.To(ui.PageCohort).Set("within", "5")))
 	uitest.Press(t, d, "View suggestions")
 	data.meanwhile = func() { uitest.Press(t, d, "Stop and use results so far") }

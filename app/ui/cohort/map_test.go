@@ -14,8 +14,9 @@ import (
 )
 
 func TestAPinOpensItsPerson(t *testing.T) {
-	d := uitest.New(t)
-	d.Put(page.New(d, fake{}, ui.To(ui.PageCohort).WithPeople([]m.ID{{2}})))
+	s := newMarket(t)
+	d := s.desk()
+	d.Put(page.New(d, s.Founder.Store, ui.To(ui.PageCohort).WithPeople([]m.ID{s.people["Ben"]})))
 	uitest.Press(t, d, "Show map")
 	area := uitest.All[*xwidget.AreaMap](d.Page())[0]
 	area.TypedKey(&fyne.KeyEvent{Name: fyne.KeyDown})
@@ -24,14 +25,16 @@ func TestAPinOpensItsPerson(t *testing.T) {
 }
 
 func TestASelectionOverridesOldFiltersAndIsNotKept(t *testing.T) {
-	d := uitest.New(t)
+	s := newMarket(t)
+	d := s.desk()
 	d.Prefs[ui.SettingCohort] = "group=midwife&within=20"
-	d.Put(page.New(d, fake{}, ui.To(ui.PageCohort).WithPeople([]m.ID{{2}})))
+	d.Put(page.New(d, s.Founder.Store, ui.To(ui.PageCohort).WithPeople([]m.ID{s.people["Ben"]})))
 	uitest.Wants(t, d.Page(), "the 1 person you selected", "Ask 1 host")
 	expect.Equal(t, d.Noted[0].Get("within"), "20")
 	d.SayYes = true
 	uitest.Press(t, d, "Ask 1 host")
 	expect.Equal(t, d.Backs, 1)
-	d.Put(page.New(d, fake{}, ui.To(ui.PageCohort)))
-	uitest.Wants(t, d.Page(), "Ask 2 hosts")
+	d.Put(page.New(d, s.Founder.Store, ui.To(ui.PageCohort)))
+	uitest.Wants(t, d.Page(), "Anu", "Ask 1 host") // Ben has his request now
+	uitest.Lacks(t, d.Page(), "you selected")
 }

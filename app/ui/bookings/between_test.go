@@ -1,62 +1,66 @@
 package bookings_test
 
 import (
+	"context"
 	"testing"
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/bookings"
 	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/internal/test/smallscheme"
+	"settle.example/settle/internal/test/storetest"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/sqlite"
 )
 
+// vanishedStore has lost a booking between counting it and reading it.
+type vanishedStore struct{ *sqlite.Store }
+
+func (vanishedStore) BookingDetail(context.Context, m.ID) (m.BookingDetail, error) {
+	return m.BookingDetail{}, m.Errorf(m.NotFound, "Booking not found (yet).")
+}
+
 func TestAConflictStandsOverTheListWithTheBestOtherRoom(t *testing.T) {
-	f := market()
-	f.others = []marketplace.RoomHit{{Room: id(51), Title: "Garden room", Outcode: "GU2", Week: 9900, DistanceKM: 1}}
-	d, s := open(t, f, asList)
-	uitest.Wants(t, d.Page(), "Double booking: Maria Santos, Quiet double room near the hospital", "Jane Mercer confirmed the booking in time", "The closest match is “Garden room” in GU2, at £99.00 a week.")
+	s := smallscheme.New(t)
+	lead, host := s.Join("Jane Mercer", "RA2", m.RoleLead), s.Join("Hana Host", "RXX", m.RoleHost)
+	quiet, garden := s.Room(host.Person, titled("Quiet room")), s.Room(s.Member("Cleo Marsh"), titled("Garden room"), costing(9900))
+	marias := doubleBook(s, lead, quiet, "Maria", 31)
+
+	hosts, _ := show(t, s, host, usual)
+	uitest.Wants(t, hosts.Page(), "Double booking:")
+	uitest.Lacks(t, hosts.Page(), "Request that room")
+	hosts.Put(bookings.New(hosts, vanishedStore{host.Store}, usual))
+	uitest.Lacks(t, hosts.Page(), "Double booking:", "could not be loaded")
+
+	d, screen := show(t, s, lead, asList)
+	uitest.Wants(t, d.Page(), "Double booking: Maria Example, Quiet room", "Jane Mercer confirmed the booking in time",
+		"The closest match is “Garden room” in GU2, at £99.00 a week.")
 	uitest.Lacks(t, d.Page(), "shown below")
 	uitest.Press(t, d, "Request that room")
-	c, ok := d.Done[0].(marketplace.RequestBooking)
-	expect.Equal(t, ok, true)
-	expect.Equal(t, c.Room, id(51))
-	expect.Equal(t, c.Instead, id(8))
+	request := d.Done[0].(m.RequestBooking)
+	expect.Equal(t, []m.ID{request.Room, request.Instead}, []m.ID{garden, marias})
+	expect.Len(t, s.Arrival(s.Booking(marias).Arrival).Bookings, 2)
 	uitest.Press(t, d, "View booking")
-	if d.Routes[0] != ui.ToID(ui.PageBooking, id(8)) {
-		t.Errorf("went to %v", d.Routes)
-	}
+	expect.Equal(t, d.Routes, []ui.Route{ui.ToID(ui.PageBooking, marias)})
 
-	f.rows = append(f.rows, row(90, "Second Guest", "Loft room", marketplace.StateConflict, 30, 28, nil))
-	s.(ui.Reloader).Reload(marketplace.Change{})
+	nias := doubleBook(s, lead, quiet, "Nia", 60)
+	screen.(ui.Reloader).Reload(m.Change{})
 	uitest.Wants(t, d.Page(), "1 more double booking is shown below.")
-	f.rows = f.rows[:1]
-	s.(ui.Reloader).Reload(marketplace.Change{})
-	uitest.Lacks(t, d.Page(), "Double booking:")
-
-	host := uitest.New(t)
-	host.Person.Roles = marketplace.RoleHost
-	lost := market()
-	lost.others = f.others
-	for i := range lost.rows {
-		lost.rows[i].Side, lost.rows[i].GuestOrg = marketplace.SideHost, "RTP"
+	for _, booking := range []m.ID{marias, nias} {
+		s.Do(lead, m.CancelBooking{Booking: booking, Side: m.SideGuest, Reason: m.ReasonPlansChanged})
 	}
-	host.Put(bookings.New(host, lost, ui.To(ui.PageBookings)))
-	uitest.Wants(t, host.Page(), "Double booking:")
-	uitest.Lacks(t, host.Page(), "Request that room")
-	lost.lost = marketplace.Errorf(marketplace.NotFound, "Booking not found (yet).")
-	host.Put(bookings.New(host, lost, ui.To(ui.PageBookings)))
-	uitest.Lacks(t, host.Page(), "Double booking:", "could not be loaded")
+	screen.(ui.Reloader).Reload(m.Change{})
+	uitest.Lacks(t, d.Page(), "Double booking:")
 }
 
 func TestBookingsSayWhichComputerTheyWaitFor(t *testing.T) {
-	f := market()
-	seen := marketplace.InstantOf(now) - 7200
-	f.turns = map[marketplace.ID]marketplace.Turn{}
-	for _, r := range f.rows {
-		if r.State == marketplace.StateRequested {
-			f.turns[r.Booking] = marketplace.Turn{For: marketplace.WaitsForKeeper, Keeper: marketplace.KeeperRow{Hosts: true, Seen: seen}}
-		}
-	}
-	d, _ := open(t, f, asList)
-	uitest.Wants(t, d.Page(), "Waiting for the host’s computer")
+	s := smallscheme.New(t)
+	host := s.Join("Hana Host", "RA2", m.RoleHost)
+	booking := s.Request(s.Room(host.Person), s.Guest("Ngozi", 16), 16)
+	s.Online = []*storetest.Computer{s.Founder}
+	s.Do(s.Founder, m.AcceptBooking{Booking: booking, Via: m.ViaPhone})
+	d, _ := show(t, s, s.Founder, asList)
+	expect.Equal(t, find[*xwidget.Grid](t, d).Cells(0)[5].Text, "Waiting for the host’s computer")
 }

@@ -2,11 +2,12 @@ package bookings_test
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"path/filepath"
 	"slices"
-	"strings"
 	"testing"
+	"time"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
@@ -18,30 +19,52 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/internal/test/smallscheme"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/sqlite"
 )
 
-func TestTheBoardsRouteOpensTheList(t *testing.T) {
-	d, _ := open(t, market(), ui.To(ui.PageBookings).Set("view", "board"))
-	uitest.Wants(t, d.Page(), "1 double booking · 2 to be confirmed", "11 bookings", "Next step", "Update needed")
-	uitest.Lacks(t, d.Page(), "Somebody else’s", "Board")
+// These share one market, because it takes many commands to build. None of them changes it.
+func TestAMarketOfBookings(t *testing.T) {
+	w := newMarket(t)
+	t.Run("the board's route opens the list", w.theBoardsRouteOpensTheList)
+	t.Run("the view is kept on this computer", w.theViewIsKept)
+	t.Run("a route with a state shows the list", w.aRouteWithAStateShowsTheList)
+	t.Run("filters ask for less", w.filtersAskForLess)
+	t.Run("the list is sorted by its columns", w.theListIsSortedByItsColumns)
+	t.Run("a row opens its booking", w.aRowOpensItsBooking)
+	t.Run("nothing matches offers all bookings", w.nothingMatchesOffersAllBookings)
+	t.Run("what cannot be read", w.whatCannotBeRead)
+	t.Run("strange choices in a route restrict nothing", w.strangeChoicesInARouteRestrictNothing)
+	t.Run("help, search and dark", w.helpSearchAndDark)
+	t.Run("a coordinator starts with every trust", w.aCoordinatorStartsWithEveryTrustAndCanChooseOne)
+	t.Run("pictures", func(t *testing.T) {
+		picture(t, w.Scheme, "bookings", usual)
+		picture(t, w.Scheme, "bookings-list", asList)
+	})
 }
 
-func TestTheViewIsKeptOnThisMachine(t *testing.T) {
-	d, _ := open(t, market(), ui.To(ui.PageBookings))
+func (w *market) theBoardsRouteOpensTheList(t *testing.T) {
+	d, _ := w.open(t, usual.Set("view", "board"))
+	uitest.Wants(t, d.Page(), "1 double booking · 2 to be confirmed", "11 bookings", "Next step", "Update needed")
+	uitest.Lacks(t, d.Page(), "Rival", "Board")
+}
+
+func (w *market) theViewIsKept(t *testing.T) {
+	d, _ := w.open(t, usual)
 	find[*xwidget.Timeline](t, d)
 	uitest.OpenTab(t, d, "List")
-	d.Put(bookings.New(d, market(), ui.To(ui.PageBookings)))
+	d.Put(bookings.New(d, w.lead.Store, usual))
 	uitest.Wants(t, d.Page(), "11 bookings")
 }
 
-func TestARouteWithAStateShowsTheList(t *testing.T) {
-	d, _ := open(t, market(), ui.To(ui.PageBookings).Set("state", "arrived"))
-	uitest.Wants(t, d.Page(), "2 bookings", "Anjali Pillai", "Leaves in 18 days")
-	uitest.Lacks(t, d.Page(), "Reena Thomas")
+func (w *market) aRouteWithAStateShowsTheList(t *testing.T) {
+	d, _ := w.open(t, usual.Set("state", "arrived"))
+	uitest.Wants(t, d.Page(), "2 bookings", "Anjali Example", "Leaves in 18 days")
+	uitest.Lacks(t, d.Page(), "Reena")
 }
 
-func TestFiltersAskForLess(t *testing.T) {
+func (w *market) filtersAskForLess(t *testing.T) {
 	choose := func(label, value string) func(*testing.T, *uitest.Desk) {
 		return func(t *testing.T, d *uitest.Desk) {
 			s := uitest.Find(d.Window().Content(), func(s *xwidget.Select) bool {
@@ -60,33 +83,32 @@ func TestFiltersAskForLess(t *testing.T) {
 		want  string
 		there string
 	}{
-		{"every state", choose("Any status", "any"), "14 bookings", "Tendai Ncube"},
-		{"open again", choose("Any status", "open"), "11 bookings", "Ngozi Adeyemi"},
-		{"ended", choose("Any status", "ended"), "3 bookings", "Stayed 31 nights"},
+		{"every state", choose("Any status", "any"), "14 bookings", "Tendai"},
+		{"open again", choose("Any status", "open"), "11 bookings", "Ngozi"},
+		{"ended", choose("Any status", "ended"), "3 bookings", "Stayed 13 nights"},
 		{"one state", choose("Any status", "declined"), "1 booking", "Did not stay"},
-		{"the whole system", choose("All organisations", "all"), "12 bookings", "Ngozi Adeyemi"},
-		{"our guests", choose("All organisations", "guests"), "10 bookings", "Ngozi Adeyemi"},
-		{"our rooms", choose("All organisations", "rooms"), "11 bookings", "Ngozi Adeyemi"},
-		{"a month", choose("Any month", "2027-02"), "2 bookings", "Arjun Nair"},
+		{"the whole system", choose("All organisations", "all"), "12 bookings", "Ngozi"},
+		{"our guests", choose("All organisations", "guests"), "10 bookings", "Ngozi"},
+		{"our rooms", choose("All organisations", "rooms"), "10 bookings", "Ngozi"},
+		{"a month", choose("Any month", "2027-04"), "2 bookings", "Arjun"},
 		{"a word", func(t *testing.T, d *uitest.Desk) {
 			text := find[*xwidget.TextField](t, d)
 			d.Window().Canvas().Focus(text.FocusTarget())
 			for _, r := range "loft" {
 				test.Type(text.FocusTarget(), string(r))
 			}
-		}, "2 bookings", "Joy Mathew"},
+		}, "2 bookings", "Joy"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			d, _ := open(t, market(), ui.To(ui.PageBookings).Set("view", "list"))
+			d, _ := w.open(t, asList)
 			c.do(t, d)
 			uitest.Wants(t, d.Page(), c.want, c.there)
 		})
 	}
 }
 
-func TestTheListIsSortedByItsColumns(t *testing.T) {
-	f := market()
-	d, _ := open(t, f, ui.To(ui.PageBookings).Set("view", "list"))
+func (w *market) theListIsSortedByItsColumns(t *testing.T) {
+	d, _ := w.open(t, asList)
 	grid := find[*xwidget.Grid](t, d)
 	for _, c := range []struct {
 		name   string
@@ -94,14 +116,14 @@ func TestTheListIsSortedByItsColumns(t *testing.T) {
 		desc   bool
 		want   string
 	}{
-		{"guest", "guest", false, "Anjali Pillai"},
-		{"guest, the other way", "guest", true, "Samuel Okafor"},
-		{"room", "room", false, "Reena Thomas"},
-		{"nights", "dates", false, "Grace Banda and 1 other"},
-		{"nights, the other way", "dates", true, "Arjun Nair"},
-		{"rent", "rent", true, "Joy Mathew"},
-		{"state", "state", false, "Arjun Nair"},
-		{"next", "next", false, "Maria Santos"},
+		{"guest", "guest", false, "Anjali Example"},
+		{"guest, the other way", "guest", true, "Samuel Example"},
+		{"room", "room", false, "Reena Example"},
+		{"nights", "dates", false, "Grace Example and 1 other"},
+		{"nights, the other way", "dates", true, "Arjun Example"},
+		{"rent", "rent", true, "Joy Example"},
+		{"state", "state", false, "Arjun Example"},
+		{"next", "next", false, "Maria Example"},
 	} {
 		grid.OnSort(c.column, c.desc)
 		if got := grid.Cells(0)[0].Text; got != c.want {
@@ -116,99 +138,177 @@ func TestTheListIsSortedByItsColumns(t *testing.T) {
 	}
 }
 
-func TestThousandsAreReadAPageAtATime(t *testing.T) {
-	f := crowd(5312)
-	d, _ := open(t, f, ui.To(ui.PageBookings).Set("view", "list").Set("state", "any"))
-	uitest.Wants(t, d.Page(), "5,312 bookings", "Guest 0000")
-	grid := find[*xwidget.Grid](t, d)
-	for _, i := range []int{2640, 5311, 7, 2641} {
-		grid.Cells(i) // asks for its page
-		if cells := grid.Cells(i); cells[0].Text != f.rows[i].Guest {
-			t.Errorf("row %d: %q, want %q", i, cells[0].Text, f.rows[i].Guest)
-		}
-	}
-	if grid.Cells(5312) != nil {
-		t.Error("there is a row after the last")
-	}
-	read := 0
-	for _, q := range f.asked {
-		if q.Limit > 200 {
-			t.Errorf("%d bookings were asked for at once", q.Limit)
-		}
-		read += q.Limit
-	}
-	if read > 1000 {
-		t.Errorf("%d bookings were read to show a few", read)
-	}
-	grid.OnSort("dates", true)
-	if cells := grid.Cells(0); cells[0].Text != "Guest 5311" {
-		t.Errorf("the other way %q stands first", cells[0].Text)
+func (w *market) aRowOpensItsBooking(t *testing.T) {
+	d, _ := w.open(t, asList)
+	find[*xwidget.Grid](t, d).OnActivated(0)
+	expect.Equal(t, d.Routes, []ui.Route{ui.ToID(ui.PageBooking, w.grace)})
+}
+
+func (w *market) nothingMatchesOffersAllBookings(t *testing.T) {
+	d, _ := w.open(t, asList.Set("text", "zzz"))
+	uitest.Wants(t, d.Page(), "No matching bookings")
+	uitest.Press(t, d, "Show all bookings")
+	uitest.Wants(t, d.Page(), "14 bookings")
+	if got := find[*xwidget.TextField](t, d).Text(); got != "" {
+		t.Errorf("the text is still %q", got)
 	}
 }
 
-func TestARowOpensItsBooking(t *testing.T) {
-	d, _ := open(t, market(), asList)
-	find[*xwidget.Grid](t, d).OnActivated(0)
-	expect.Equal(t, d.Routes, []ui.Route{ui.ToID(ui.PageBooking, id(11))})
+// failingStore cannot read bookings while it has an error.
+type failingStore struct {
+	*sqlite.Store
+	err error
+}
+
+func (s *failingStore) CountBookings(ctx context.Context, f m.BookingFilter) (int, error) {
+	if s.err != nil {
+		return 0, s.err
+	}
+	return s.Store.CountBookings(ctx, f)
+}
+
+func (w *market) whatCannotBeRead(t *testing.T) {
+	d, store := w.Desk(w.lead), &failingStore{w.lead.Store, m.Errorf(m.Damaged, "The database is damaged.")}
+	d.Put(bookings.New(d, store, usual))
+	uitest.Wants(t, d.Page(), "The bookings could not be loaded", "The database is damaged.")
+	store.err = nil
+	uitest.Press(t, d, "Try again")
+	uitest.Wants(t, d.Page(), "Ngozi")
+}
+
+func (w *market) strangeChoicesInARouteRestrictNothing(t *testing.T) {
+	r := usual.Set("view", "sideways").Set("state", "lost").Set("month", "2026-99").Set("sort", "colour")
+	d, _ := w.open(t, r)
+	uitest.Wants(t, d.Page(), "Ngozi", "Requested")
+}
+
+func (w *market) helpSearchAndDark(t *testing.T) {
+	d, s := w.open(t, usual)
+	if len(s.(ui.Helper).Help()) < 3 {
+		t.Error("there is little help")
+	}
+	s.(ui.Searcher).FocusSearch()
+	if d.Window().Canvas().Focused() == nil {
+		t.Error("the search has not got the keyboard")
+	}
+	fyne.CurrentApp().Settings().SetTheme(look.New(look.Dark))
+	uitest.Wants(t, d.Page(), "Ngozi")
+}
+
+func (w *market) aCoordinatorStartsWithEveryTrustAndCanChooseOne(t *testing.T) {
+	d, _ := show(t, w.Scheme, w.Founder, asList)
+	uitest.Wants(t, d.Page(), "12 bookings", "Maria Example")
+	d, _ = show(t, w.Scheme, w.Founder, asList.Set("whose", "guests-RTP"))
+	uitest.Wants(t, d.Page(), "2 bookings", "Grace Example", "Rival Example")
+	uitest.Lacks(t, d.Page(), "Maria")
+}
+
+// watchedStore notes which rows of a list are read.
+type watchedStore struct {
+	*sqlite.Store
+	pages [][2]int // the offset and limit of each
+}
+
+func (s *watchedStore) Bookings(ctx context.Context, f m.BookingFilter) ([]m.BookingRow, error) {
+	s.pages = append(s.pages, [2]int{f.Offset, f.Limit})
+	return s.Store.Bookings(ctx, f)
+}
+
+// newCrowd has one more confirmed booking than a page holds. Each is for one night, starting tomorrow.
+func newCrowd(t *testing.T) *smallscheme.Scheme {
+	t.Helper()
+	s := smallscheme.New(t)
+	var rooms []m.ID
+	for range 5 {
+		rooms = append(rooms, s.Room(s.Member("Pat Lane")))
+	}
+	var records, requests, answers, confirmations m.Batch
+	for i := range m.Date(201) {
+		record := nurse(s, fmt.Sprintf("Guest %03d", int(i)), "RA2", 1+i)
+		record.Facts.Nights = 1
+		records.Commands = append(records.Commands, record)
+	}
+	for i, guest := range s.Do(s.Founder, records).Began {
+		requests.Commands = append(requests.Commands,
+			m.RequestBooking{Room: rooms[i%len(rooms)], Arrivals: []m.ID{guest}, Dates: nightsFrom(s, m.Date(1+i), 1)})
+	}
+	for _, booking := range s.Do(s.Founder, requests).Began {
+		answers.Commands = append(answers.Commands, m.AcceptBooking{Booking: booking, Via: m.ViaPhone})
+		confirmations.Commands = append(confirmations.Commands, m.ConfirmBooking{Booking: booking})
+	}
+	s.Do(s.Founder, answers)
+	s.Do(s.Founder, confirmations)
+	return s
+}
+
+func TestALongListIsReadAPageAtATimeAndCountedInFull(t *testing.T) {
+	s := newCrowd(t)
+	picture(t, s, "bookings-crowd", usual)
+	s.Now = s.Now.AddDate(0, 0, 202)
+	d, store := s.Desk(s.Founder), &watchedStore{Store: s.Founder.Store}
+	d.Put(bookings.New(d, store, asList.Set("state", "any")))
+	uitest.Wants(t, d.Page(), "201 bookings", "201 arrivals overdue", "Guest 000")
+	expect.Equal(t, store.pages, [][2]int{{0, 200}})
+	grid := find[*xwidget.Grid](t, d)
+	for _, i := range []int{200, 7, 199, 200} {
+		grid.Cells(i) // asks for its page
+		expect.Equal(t, grid.Cells(i)[0].Text, fmt.Sprintf("Guest %03d Example", i))
+	}
+	expect.Len(t, grid.Cells(201), 0)
+	expect.Equal(t, store.pages, [][2]int{{0, 200}, {200, 200}})
+	grid.OnSort("dates", true)
+	expect.Equal(t, grid.Cells(0)[0].Text, "Guest 200 Example")
+}
+
+// bookAlone confirms a new guest in a new room.
+func bookAlone(s *smallscheme.Scheme, name string, inDays m.Date) m.ID {
+	return s.Book(s.Room(s.Member("Pat Lane")), s.Guest(name, int(inDays)), inDays)
 }
 
 func TestReloadKeepsTheRowAndWhatIsTyped(t *testing.T) {
-	f := market()
-	d, s := open(t, f, ui.To(ui.PageBookings).Set("view", "list").Set("sort", "guest").Set("text", "a"))
+	s := smallscheme.New(t)
+	bookAlone(s, "Bea", 3)
+	bookAlone(s, "Cai", 3)
+	d, screen := show(t, s, s.Founder, asList.Set("sort", "guest").Set("text", "example"))
 	grid := find[*xwidget.Grid](t, d)
-	grid.Select(2)
-	was := grid.Cells(2)[0].Text
-	f.rows = append(f.rows, row(40, "Aaliyah Khan", "Attic", marketplace.StateConfirmed, 3, 7, nil))
-	s.(ui.Reloader).Reload(marketplace.Change{})
-	if cells := grid.Cells(grid.Current()); cells[0].Text != was || grid.Current() != 3 {
-		t.Errorf("row %d, %q, is current; want %q", grid.Current(), cells[0].Text, was)
-	}
-	if got := find[*xwidget.TextField](t, d).Text(); got != "a" {
-		t.Errorf("the text is %q", got)
-	}
+	grid.Select(1)
+	bookAlone(s, "Ada", 3)
+	screen.(ui.Reloader).Reload(m.Change{})
+	expect.Equal(t, grid.Current(), 2)
+	expect.Equal(t, grid.Cells(2)[0].Text, "Cai Example")
+	expect.Equal(t, find[*xwidget.TextField](t, d).Text(), "example")
 }
 
 func TestWhoComesTodayPresses(t *testing.T) {
-	confirmed, today := marketplace.StateConfirmed, "arriving today"
-	for name, test := range map[string]struct {
-		rows []marketplace.BookingRow
-		want string
-		not  []string
-	}{
-		"one today":         {[]marketplace.BookingRow{row(1, "Joy Mathew", "Loft room", confirmed, 0, 7, nil)}, "1 arriving today", []string{"Nothing is urgent", "overdue"}},
-		"two today":         {[]marketplace.BookingRow{row(1, "Joy Mathew", "Loft room", confirmed, 0, 7, nil), row(2, "Kofi Mensah", "Loft room", confirmed, 0, 7, nil)}, "2 arriving today", nil},
-		"one of the past":   {[]marketplace.BookingRow{row(1, "Joy Mathew", "Loft room", confirmed, -2, 7, nil)}, "1 arrival overdue", []string{today}},
-		"a whole stay past": {[]marketplace.BookingRow{row(1, "Joy Mathew", "Loft room", confirmed, -20, 7, nil)}, "1 arrival overdue", []string{today}},
-		"a great many":      {late(260), "260 arrivals overdue", nil},
-		"one tomorrow":      {[]marketplace.BookingRow{row(1, "Joy Mathew", "Loft room", confirmed, 1, 7, nil)}, "No requests or arrivals are waiting", []string{today}},
-		"one who came":      {[]marketplace.BookingRow{row(1, "Joy Mathew", "Loft room", marketplace.StateArrived, 0, 7, nil)}, "No requests or arrivals are waiting", []string{today}},
-	} {
-		t.Run(name, func(t *testing.T) {
-			d, _ := open(t, &fake{rows: test.rows}, ui.To(ui.PageBookings))
-			uitest.Wants(t, d.Page(), test.want)
-			uitest.Lacks(t, d.Page(), test.not...)
-		})
+	s := smallscheme.New(t)
+	subtitle := func() string {
+		d, _ := show(t, s, s.Founder, usual)
+		return find[*xwidget.PageHeader](t, d).Subtitle
 	}
-}
-
-// late is so many bookings whose guest was to come yesterday.
-func late(n int) (rows []marketplace.BookingRow) {
-	for i := range n {
-		rows = append(rows, row(i+1, "Joy Mathew", "Loft room", marketplace.StateConfirmed, -1, 7, nil))
-	}
-	return rows
+	const nothing = "No requests or arrivals are waiting"
+	joy, kofi, first := bookAlone(s, "Joy", 1), bookAlone(s, "Kofi", 1), s.Today()+1
+	expect.Equal(t, subtitle(), nothing, "the day before")
+	s.Now = s.Now.Add(32 * time.Hour)
+	expect.Equal(t, subtitle(), "2 arriving today")
+	s.Do(s.Founder, m.MarkArrived{Booking: joy, On: first})
+	expect.Equal(t, subtitle(), "1 arriving today")
+	s.Now = s.Now.AddDate(0, 0, 2)
+	expect.Equal(t, subtitle(), "1 arrival overdue")
+	s.Now = s.Now.AddDate(0, 0, 40)
+	expect.Equal(t, subtitle(), "1 arrival overdue", "after the whole stay")
+	s.Do(s.Founder, m.MarkArrived{Booking: kofi, On: first})
+	expect.Equal(t, subtitle(), nothing)
 }
 
 func TestTheWayOfTheYesIsSaid(t *testing.T) {
-	via := func(v marketplace.Via) func(*marketplace.BookingRow) {
-		return func(r *marketplace.BookingRow) { r.Via = v }
-	}
-	f := &fake{rows: []marketplace.BookingRow{
-		row(1, "Joy Mathew", "Loft room", marketplace.StateConfirmed, 3, 7, via(marketplace.ViaPhone)),
-		row(2, "Kofi Mensah", "Loft room", marketplace.StateAccepted, 20, 7, via(marketplace.ViaRules)),
-		row(3, "Arjun Nair", "Loft room", marketplace.StateArrived, -3, 7, via(marketplace.ViaApp)),
-	}}
-	d, _ := open(t, f, asList)
+	s := smallscheme.New(t)
+	bookAlone(s, "Joy", 3)
+	host := s.Join("Hana Host", "RA2", m.RoleHost)
+	room := s.Room(host.Person)
+	s.Book(room, s.Guest("Arjun", 3), 3)
+	s.Do(host, m.SetInstantRules{Room: room, RoomRules: m.RoomRules{On: true, For: m.InstantAny}})
+	s.Request(room, s.Guest("Kofi", 40), 40)
+	d, _ := show(t, s, s.Founder, asList)
 	d.Pick = filepath.Join(t.TempDir(), "list.xlsx")
 	uitest.Press(t, d, "Save this list")
 	d.Dialogs[0].Verbs[2].Do()
@@ -222,89 +322,39 @@ func TestTheWayOfTheYesIsSaid(t *testing.T) {
 }
 
 func TestNothingYetSaysWhatToDoFirst(t *testing.T) {
-	d, _ := open(t, &fake{}, ui.To(ui.PageBookings))
+	s := smallscheme.New(t)
+	picture(t, s, "bookings-none", usual)
+	d, _ := show(t, s, s.Founder, usual)
 	uitest.Wants(t, d.Page(), "No bookings yet", "No requests or arrivals are waiting")
 	uitest.Press(t, d, "Find a room")
-	if !slices.Equal(d.Routes, []ui.Route{ui.To(ui.PageFind)}) {
-		t.Errorf("went to %v", d.Routes)
-	}
-	host := uitest.New(t)
-	host.Person.Roles = marketplace.RoleHost
-	host.Put(bookings.New(host, &fake{}, ui.To(ui.PageBookings)))
-	uitest.Wants(t, host.Page(), "When a recruitment lead requests your room")
-	uitest.Lacks(t, host.Page(), "All organisations", "Find a room")
-}
-
-func TestNothingMatchesOffersAllBookings(t *testing.T) {
-	d, _ := open(t, market(), ui.To(ui.PageBookings).Set("view", "list").Set("text", "zzz"))
-	uitest.Wants(t, d.Page(), "No matching bookings")
-	uitest.Press(t, d, "Show all bookings")
-	uitest.Wants(t, d.Page(), "14 bookings")
-	if got := find[*xwidget.TextField](t, d).Text(); got != "" {
-		t.Errorf("the text is still %q", got)
-	}
-}
-
-func TestWhatCannotBeRead(t *testing.T) {
-	f := market()
-	f.err = marketplace.Errorf(marketplace.Damaged, "The database is damaged.")
-	d, _ := open(t, f, ui.To(ui.PageBookings))
-	uitest.Wants(t, d.Page(), "The bookings could not be loaded", "The database is damaged.")
-	f.err = nil
-	uitest.Press(t, d, "Try again")
-	uitest.Wants(t, d.Page(), "Ngozi Adeyemi")
-}
-
-func TestStrangeChoicesInARouteRestrictNothing(t *testing.T) {
-	r := ui.To(ui.PageBookings).Set("view", "sideways").Set("state", "lost").Set("month", "2026-99").Set("sort", "colour")
-	d, _ := open(t, market(), r)
-	uitest.Wants(t, d.Page(), "Ngozi Adeyemi", "Requested")
-}
-
-func TestHelpSearchAndDark(t *testing.T) {
-	d, s := open(t, market(), ui.To(ui.PageBookings))
-	if len(s.(ui.Helper).Help()) < 3 {
-		t.Error("there is little help")
-	}
-	s.(ui.Searcher).FocusSearch()
-	if d.Window().Canvas().Focused() == nil {
-		t.Error("the search has not got the keyboard")
-	}
-	fyne.CurrentApp().Settings().SetTheme(look.New(look.Dark))
-	uitest.Wants(t, d.Page(), "Ngozi Adeyemi")
+	expect.Equal(t, d.Routes, []ui.Route{ui.To(ui.PageFind)})
+	d, _ = show(t, s, s.Join("Hana Host", "RTP", m.RoleHost), usual)
+	uitest.Wants(t, d.Page(), "When a recruitment lead requests your room")
+	uitest.Lacks(t, d.Page(), "All organisations", "My bookings", "Find a room")
 }
 
 func TestTheListGivesTheNightsThatWereStayed(t *testing.T) {
-	data := &fake{rows: []marketplace.BookingRow{
-		row(1, "Ada First", "Attic", marketplace.StateEndedEarly, -20, 28, func(r *marketplace.BookingRow) {
-			r.ArrivedOn, r.LeftOn = r.Dates.From+2, r.Dates.From+15
-		}),
-		row(2, "Bea Second", "Garden", marketplace.StateNoShow, -5, 28, nil),
-	}}
-	d := uitest.New(t)
-	d.Put(bookings.New(d, data, asList.Set("state", "any")))
-	painted := uitest.Painted(d.Page())
-	expect.Contains(t, painted, "3 Nov – 16 Nov")
-	expect.Equal(t, strings.Contains(painted, "28 nights"), false)
-}
-
-func TestACoordinatorStartsWithEveryTrustAndCanChooseOne(t *testing.T) {
-	d, _ := open(t, market(), ui.To(ui.PageBookings))
-	d.Person.Roles = marketplace.RoleCoordinator
-	d.Put(bookings.New(d, market(), asList))
-	uitest.Wants(t, d.Page(), "12 bookings", "Maria Santos")
-	d.Put(bookings.New(d, market(), asList.Set("whose", "guests-RTP")))
-	uitest.Lacks(t, d.Page(), "Maria Santos")
-	uitest.Wants(t, d.Page(), "Grace Banda")
+	s := smallscheme.New(t)
+	ada, bea := bookAlone(s, "Ada", 1), bookAlone(s, "Bea", 1)
+	s.Now = s.Now.AddDate(0, 0, 20)
+	s.Do(s.Founder, m.MarkArrived{Booking: ada, On: m.NewDate(2027, 1, 8)})
+	s.Do(s.Founder, m.MarkLeft{Booking: ada, On: m.NewDate(2027, 1, 21)})
+	s.Do(s.Founder, m.MarkNoShow{Booking: bea})
+	d, _ := show(t, s, s.Founder, asList.Set("state", "any"))
+	uitest.Wants(t, d.Page(), "8 Jan – 21 Jan", "Stayed 13 nights", "Did not stay")
+	uitest.Lacks(t, d.Page(), "28 nights")
 }
 
 func TestOneTrustHasNoFilterForTrusts(t *testing.T) {
-	d := uitest.New(t)
-	d.Person.Roles, d.Person.OneTrust = marketplace.RoleLead, true
-	s := bookings.New(d, crowd(3), asList)
-	d.Put(s)
+	s := smallscheme.New(t)
+	bookAlone(s, "Ada", 3)
+	lead := s.Join("Jane Mercer", "RA2", m.RoleLead)
+	d, screen := show(t, s, lead, asList)
 	uitest.Lacks(t, d.Page(), "All our bookings")
-	d.Person.OneTrust = false
-	s.(ui.Reloader).Reload(marketplace.Change{})
+	s.Do(s.Founder, m.ImportPerson{Name: "Gil Park", Org: "RTP", Roles: m.ImportedRoles})
+	me, err := lead.Me(t.Context()) // as the window does after a change
+	expect.NoError(t, err)
+	d.Person = me
+	screen.(ui.Reloader).Reload(m.Change{})
 	uitest.Wants(t, d.Page(), "All our bookings")
 }

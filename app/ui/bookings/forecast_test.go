@@ -1,66 +1,65 @@
 package bookings_test
 
 import (
-	"context"
 	"slices"
 	"testing"
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/bookings"
 	"settle.example/settle/app/ui/uitest"
-	"settle.example/settle/assets"
-	"settle.example/settle/internal/feature/shortage"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/smallscheme"
 	m "settle.example/settle/marketplace"
 )
 
-var (
-	bedsNeeded = ui.To(ui.PageBookings).Set("view", "forecast")
-	redhill    = assets.Place{Code: "RTP04", Name: "East Surrey Hospital", Lat: 51.22, Lon: -0.16}
-)
+var bedsNeeded = usual.Set("view", "forecast")
 
-// planning has 2 people who need a bed, and 10 rooms in Guildford.
-type planning struct {
-	fake
-	work assets.Place
-}
-
-func (p *planning) BedShortages(context.Context) (shortage.Outlook, error) {
-	stay := m.Range{From: m.NewDate(2027, 1, 14), To: m.NewDate(2027, 2, 11)}
-	needs := []shortage.Need{{Arrival: m.ID{1}, Work: p.work, Nights: stay}, {Arrival: m.ID{2}, Work: p.work, Nights: stay}}
-	homes := slices.Repeat([]shortage.Home{{Cell: m.Cell{Lat: 5124, Lon: -60}, Free: []m.Range{stay}}}, 10)
-	return shortage.Find(m.NewDate(2026, 11, 24), needs, homes), nil
-}
-
-func (*planning) Arrivals(context.Context, m.ArrivalFilter) ([]m.ArrivalRow, error) {
-	return []m.ArrivalRow{{Arrival: m.ID{1}}, {Arrival: m.ID{2}}, {Arrival: m.ID{3}}}, nil
+// newPlanning has 2 people who need a bed from 14 January, and 2 rooms in Guildford.
+func newPlanning(t *testing.T, org, site string) (s *smallscheme.Scheme, people []m.ID) {
+	t.Helper()
+	s = smallscheme.New(t)
+	for host, guest := range map[string]string{"Pat Lane": "Ada", "Ruth Bell": "Bea"} {
+		s.Room(s.Member(host))
+		c := nurse(s, guest, org, 9)
+		c.Facts.Site = site
+		people = append(people, s.Do(s.Founder, c).Subjects[0])
+	}
+	return s, people
 }
 
 func TestBedsNeededNamesTheHospitalThatIsShort(t *testing.T) {
-	d := uitest.New(t)
-	d.Put(bookings.New(d, &planning{work: redhill}, bedsNeeded))
+	s, people := newPlanning(t, "RTP", "RTP04")
+	s.Do(s.Founder, m.Arrange{Arrival: s.Guest("Cai", 9), Gap: m.GapBed})
+	d, _ := show(t, s, s.Founder, bedsNeeded)
 	uitest.Wants(t, d.Page(), "too few rooms, starting in January 2027", "East Surrey Hospital: 2 short",
 		"No rooms for 2 people on 14 January. Also short in February.")
 	uitest.Press(t, d, "View 2 people")
 	expect.Equal(t, d.Sheets[0].Title, "2 people without a bed")
 	uitest.Button(d.Sheets[0].Content, "Find beds").OnTapped()
-	expect.Equal(t, d.Routes[0].People(), []m.ID{{1}, {2}})
+	sorted := func(ids []m.ID) []m.ID {
+		return slices.SortedFunc(slices.Values(ids), func(a, b m.ID) int { return slices.Compare(a[:], b[:]) })
+	}
+	expect.Equal(t, sorted(d.Routes[0].People()), sorted(people))
 }
 
 func TestBedsNeededGivesNoAllClearForUnknownWorkplaces(t *testing.T) {
-	d := uitest.New(t)
-	d.Put(bookings.New(d, &planning{work: assets.Place{Code: "RA201", Lat: 51.24, Lon: -0.61}}, bedsNeeded))
-	uitest.Wants(t, d.Page(), "No shortage found in the next 6 months")
-	d.Put(bookings.New(d, &planning{}, bedsNeeded))
-	uitest.Wants(t, d.Page(), "does not know the workplace of 2 people", "for people whose workplace is known")
+	for site, wants := range map[string][]string{
+		"RA201": {"No shortage found in the next 6 months"},
+		"ZZ999": {"does not know the workplace of 2 people", "for people whose workplace is known"},
+	} {
+		s, _ := newPlanning(t, "RA2", site)
+		d, _ := show(t, s, s.Founder, bedsNeeded)
+		uitest.Wants(t, d.Page(), wants...)
+	}
 }
 
 func TestOnlyThoseWhoPlanSeeTheBedsNeeded(t *testing.T) {
-	d := uitest.New(t)
+	s, _ := newPlanning(t, "RTP", "RTP04")
+	d := s.Desk(s.Founder)
 	d.Prefs[ui.SettingBookingsView] = "forecast"
-	d.Put(bookings.New(d, &planning{}, ui.To(ui.PageBookings)))
+	d.Put(bookings.New(d, s.Founder.Store, usual))
 	uitest.Wants(t, d.Page(), "Chart")
-	d.Person.Roles = m.RoleHost
-	d.Put(bookings.New(d, &planning{work: redhill}, bedsNeeded))
+	d, _ = show(t, s, s.Join("Hana Host", "RA2", m.RoleHost), bedsNeeded)
+	uitest.Wants(t, d.Page(), "No bookings yet")
 	uitest.Lacks(t, d.Page(), "Beds needed", "short")
 }

@@ -1,10 +1,10 @@
 package bookings_test
 
 import (
-	"context"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"fyne.io/fyne/v2"
 
@@ -12,67 +12,44 @@ import (
 	"settle.example/settle/app/ui/bookings"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/feature/roomsearch"
-	"settle.example/settle/internal/feature/roster"
-	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
 )
 
-// placing has 6 people who need a bed, and 5 rooms of which 3 suit them.
+// placing has 6 people who need a bed without pets from 14 January, and 5 rooms of which 3 are available to them.
 type placing struct {
-	withRooms
-	people []*roster.Person
-	asked  []m.ID // the rooms that a dialog has read
-
-	traceable bool
+	*smallscheme.Scheme
+	people, rooms map[string]m.ID
+	denHost       m.ID // uses Settle, and is the only host who is not approved
 }
 
-func newPlacing() *placing {
-	p, lands := &placing{}, m.InstantOf(now.AddDate(0, 0, 9))
+func newPlacing(t *testing.T) *placing {
+	t.Helper()
+	s := smallscheme.New(t)
+	p := &placing{Scheme: s, people: map[string]m.ID{}, rooms: map[string]m.ID{}, denHost: s.Join("Dan Reed", "RA2", m.RoleHost).Person}
 	for i, name := range []string{"Ancy", "Emily", "Gift", "Kofi", "Nia", "Tendai"} {
-		person := &roster.Person{BedFrom: lands.Date(), Nights: 28, StaffGroup: "nurse"}
-		person.Arrival, person.Name, person.Lands = id(100+i), name, lands
-		p.people = append(p.people, person)
+		c := nurse(s, name, "RA2", 9)
+		c.Facts.At, c.Facts.Needs = m.InstantOf(time.Date(2027, 1, 14, 6, i, 0, 0, time.UTC)), m.NeedNoPets
+		p.people[name] = s.Do(s.Founder, c).Subjects[0]
 	}
-	for i, title := range []string{"Attic", "Box room", "Cabin", "Den", "En-suite"} {
-		p.rooms = append(p.rooms, m.RoomRow{Room: id(i + 1), Title: title, HostName: "Amara Obi", Outcode: "GU2", State: m.RoomLive})
+	noPets := func(c *m.ListRoom) { c.Facts.Features |= m.NoPets }
+	approved := func(name string) m.ID {
+		host := s.Member(name)
+		s.Do(s.Founder, safety.Approve{People: []m.ID{host}, Checks: safety.UsualPolicy().Host})
+		return host
 	}
+	p.rooms["Attic"] = s.Room(approved("Ann Cole"), titled("Attic"), noPets)
+	p.rooms["Box room"] = s.Room(approved("Bola Ade"), titled("Box room"), func(c *m.ListRoom) { c.Words.Pets = "Two cats" })
+	p.rooms["Cabin"] = s.Room(approved("Cleo Marsh"), titled("Cabin"), noPets, func(c *m.ListRoom) { c.Facts.NoticeDays = 14 })
+	p.rooms["Den"] = s.Room(p.denHost, titled("Den"), noPets, costing(11450))
+	p.rooms["En-suite"] = s.Room(approved("Amara Obi"), titled("En-suite"), noPets, costing(10500))
+	s.Do(s.Founder, m.BlockDates{Room: p.rooms["Attic"], Ranges: []m.Range{nightsFrom(s, 1, 11)}})
 	return p
 }
 
-func (p *placing) Roster(_ context.Context, f roster.Filter) (list roster.List, _ error) {
-	for _, person := range p.people {
-		if strings.Contains(person.Name, f.Text) {
-			list.People = append(list.People, person)
-		}
-	}
-	return list, nil
-}
-
-func (p *placing) ArrivalDetail(_ context.Context, arrival m.ID) (m.ArrivalDetail, error) {
-	person := p.people[slices.Index(roster.IDs(p.people), arrival)]
-	return m.ArrivalDetail{ArrivalRow: m.ArrivalRow{Arrival: arrival, Name: person.Name, Traceable: p.traceable}}, nil
-}
-
-func (p *placing) RoomDetail(_ context.Context, room m.ID) (m.RoomDetail, error) {
-	p.asked = append(p.asked, room)
-	return m.RoomDetail{}, nil
-}
-
-func (p *placing) RoomChoice(_ context.Context, s m.RoomSearch) (roomsearch.Choice, error) {
-	return roomsearch.Choice{
-		Hits: []m.RoomHit{
-			{Room: id(2), Findings: fit.HasPets},
-			{Room: id(3), Findings: fit.TooSoon, NoticeDays: 14},
-			{Room: id(4), Findings: fit.Unapproved, Week: 11450},
-			{Room: id(5), Week: 12000, LeadAnswers: true},
-		},
-		Misses: map[m.ID]roomsearch.Miss{id(1): {Findings: fit.Taken, Taken: m.Range{To: s.Dates.From + 3}}},
-	}, nil
-}
+func (p *placing) selecting(name string) ui.Route { return usual.SetID("arrival", p.people[name]) }
 
 // placingPage is the chart, open on a placing.
 type placingPage struct {
@@ -83,9 +60,7 @@ type placingPage struct {
 
 func openPlacing(t *testing.T, data *placing, r ui.Route) placingPage {
 	t.Helper()
-	d := uitest.New(t)
-	screen := bookings.New(d, data, r)
-	d.Put(screen)
+	d, screen := show(t, data.Scheme, data.Founder, r)
 	return placingPage{d, screen, find[*xwidget.Timeline](t, d)}
 }
 
@@ -105,19 +80,20 @@ func (p placingPage) press(row int, keys ...fyne.KeyName) {
 }
 
 func TestSelectingAPersonListsTheRoomsThatSuitThemFirst(t *testing.T) {
-	p := openPlacing(t, newPlacing(), ui.To(ui.PageBookings))
-	uitest.Wants(t, p.Page(), "6 people need a bed", "Find beds for all 6", "30 Nov to 28 Dec")
+	data := newPlacing(t)
+	p := openPlacing(t, data, usual)
+	uitest.Wants(t, p.Page(), "6 people need a bed", "Find beds for all 6", "14 Jan to 11 Feb")
 	before := p.lines()
-	expect.Equal(t, before[:6], []string{"Needs a bed: View all 6 people", "Ancy", "Emily", "Gift", "Kofi", "5 rooms"})
+	expect.Equal(t, before[:6], []string{"Needs a bed: View all 6 people", "Ancy Example", "Emily Example", "Gift Example", "Kofi Example", "5 rooms"})
 
 	p.press(2, fyne.KeyReturn)
 	expect.Equal(t, p.lines()[5:], []string{
 		"Suits Emily: Clear selection", "En-suite", "Cabin: phone first", "Also available, but check first", "Den: host not approved",
-		"Other rooms", "Box room: has pets", "Attic: taken until 3 Dec",
+		"Other rooms", "Box room: has pets", "Attic: taken until 17 Jan",
 	})
-	uitest.Wants(t, p.Page(), "Book for £120 a week", "Request for £114.50 a week")
+	uitest.Wants(t, p.Page(), "Book for £105 a week", "Request for £114.50 a week")
 	expect.Len(t, p.chart.Rows()[11].Bars, 0, "an unsuitable room")
-	expect.Equal(t, p.Noted[len(p.Noted)-1].GetID("arrival"), id(101))
+	expect.Equal(t, p.Noted[len(p.Noted)-1].GetID("arrival"), data.people["Emily"])
 
 	p.press(5, fyne.KeyReturn)
 	expect.Equal(t, p.lines(), before)
@@ -126,49 +102,51 @@ func TestSelectingAPersonListsTheRoomsThatSuitThemFirst(t *testing.T) {
 }
 
 func TestEnterBooksTheNightsThatAreOffered(t *testing.T) {
-	data := newPlacing()
-	data.rows = []m.BookingRow{row(50, "Joy Mathew", "En-suite", m.StateConfirmed, 1, 7, func(b *m.BookingRow) { b.Room = id(5) })}
-	p := openPlacing(t, data, ui.To(ui.PageBookings).SetID("arrival", id(100)))
+	data := newPlacing(t)
+	joys := confirm(data.Scheme, data.rooms["En-suite"], requestWeek(data.Scheme, data.rooms["En-suite"], "Joy", 1))
+	p := openPlacing(t, data, data.selecting("Ancy"))
 	p.press(6, fyne.KeyReturn)
-	expect.Equal(t, data.asked, []m.ID{id(5)})
 	expect.Len(t, p.Dialogs, 1)
+	uitest.Wants(t, p.LastDialog().Content, "En-suite, for Ancy Example", "Thursday 14 January 2027", "Thursday 11 February 2027")
 	said := p.chart.FocusTarget().(fyne.Accessible).AccessibilityLabel()
-	expect.Contains(t, said, "En-suite, Amara Obi, Joy Mathew, Confirmed")
-	expect.Contains(t, said, "Book for £120 a week, 30 Nov")
+	expect.Contains(t, said, "En-suite, No pets, 2 adults, Amara Obi, Joy Example, Confirmed")
+	expect.Contains(t, said, "Book for £105 a week, 14 Jan")
 
 	p.press(6, fyne.KeyLeft, fyne.KeyReturn, fyne.KeyLeft, fyne.KeyReturn)
-	expect.Equal(t, p.Routes[0], ui.ToID(ui.PageBooking, id(50)))
-	expect.Equal(t, []any{p.Routes[1].Page, p.Routes[1].GetID("arrival")}, []any{ui.PageRoom, id(100)})
+	expect.Equal(t, p.Routes[0], ui.ToID(ui.PageBooking, joys))
+	expect.Equal(t, []any{p.Routes[1].Page, p.Routes[1].GetID("arrival")}, []any{ui.PageRoom, data.people["Ancy"]})
 }
 
 func TestNothingIsOfferedOnceThePersonHasABed(t *testing.T) {
-	data := newPlacing()
-	p := openPlacing(t, data, ui.To(ui.PageBookings).SetID("arrival", id(100)))
+	data := newPlacing(t)
+	p := openPlacing(t, data, data.selecting("Ancy"))
 	p.press(6)
-	data.people = data.people[1:]
+	data.Do(data.Founder, m.Arrange{Arrival: data.people["Ancy"], Gap: m.GapBed})
 	p.screen.(ui.Reloader).Reload(m.Change{})
 	uitest.Lacks(t, p.Page(), "Ancy", "Book for")
 	expect.Contains(t, p.chart.FocusTarget().(fyne.Accessible).AccessibilityLabel(), "En-suite")
 }
 
 func TestTheSearchFindsSomeoneWhoIsNotAmongTheSoonest(t *testing.T) {
-	p := openPlacing(t, newPlacing(), ui.To(ui.PageBookings).Set("view", "timeline").Set("text", "Tendai"))
+	p := openPlacing(t, newPlacing(t), asTimeline.Set("text", "Tendai"))
 	p.press(1, fyne.KeyReturn)
-	uitest.Wants(t, p.Page(), "Suits Tendai", "Book for £120 a week")
+	uitest.Wants(t, p.Page(), "Suits Tendai", "Book for £105 a week")
 	expect.Equal(t, find[*xwidget.TextField](t, p.Desk).Text(), "")
 }
 
 func TestAnOfferDoesNotCoverARequest(t *testing.T) {
-	data := newPlacing()
-	data.rows = []m.BookingRow{row(50, "Joy Mathew", "En-suite", m.StateRequested, 12, 7, func(b *m.BookingRow) { b.Room = id(5) })}
-	rows := openPlacing(t, data, ui.To(ui.PageBookings).SetID("arrival", id(100))).chart.Rows()
-	expect.Equal(t, []string{rows[6].Bars[0].Text, rows[7].Bars[0].Text}, []string{"Book for £120 a week", "Joy Mathew · Requested"})
+	data := newPlacing(t)
+	requestWeek(data.Scheme, data.rooms["En-suite"], "Joy", 12)
+	rows := openPlacing(t, data, data.selecting("Ancy")).chart.Rows()
+	expect.Equal(t, []string{rows[6].Bars[0].Text, rows[7].Bars[0].Text}, []string{"Book for £105 a week", "Joy Example · Requested"})
 }
 
 func TestTheChartSaysWhenABookingCouldBeTraced(t *testing.T) {
-	data := newPlacing()
-	data.traceable = true
-	p := openPlacing(t, data, ui.To(ui.PageBookings).SetID("arrival", id(100)))
+	data := newPlacing(t)
+	stay := data.Book(data.rooms["Den"], data.people["Ancy"], 9)
+	data.Do(data.Founder, safety.StopPlacements{Subject: data.denHost})
+	data.Do(data.Founder, m.CancelBooking{Booking: stay, Side: m.SideGuest, Reason: m.ReasonPlansChanged})
+	p := openPlacing(t, data, data.selecting("Ancy"))
 	uitest.Wants(t, p.Page(), "A booking in Settle could be traced")
 }
 

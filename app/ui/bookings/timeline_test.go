@@ -1,68 +1,77 @@
 package bookings_test
 
 import (
-	"context"
+	"fmt"
 	"testing"
 
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/bookings"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/smallscheme"
 	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
 )
 
+// requestWeek asks for 7 nights, which are all that the guest needs.
+func requestWeek(s *smallscheme.Scheme, room m.ID, name string, inDays m.Date) m.ID {
+	s.T.Helper()
+	guest := nurse(s, name, "RA2", inDays)
+	guest.Facts.Nights = 7
+	return s.Do(s.Founder, m.RequestBooking{Room: room, Arrivals: s.Do(s.Founder, guest).Began, Dates: nightsFrom(s, inDays, 7)}).Began[0]
+}
+
+func confirm(s *smallscheme.Scheme, room, booking m.ID) m.ID {
+	s.T.Helper()
+	s.Do(s.Founder, m.ConfirmBooking{Booking: accept(s, room, booking)})
+	return booking
+}
+
 func TestTheTimelineKeepsOverlappingStaysApart(t *testing.T) {
-	loft := func(b *m.BookingRow) { b.Room = m.ID{9} }
-	f := &fake{rows: []m.BookingRow{
-		row(1, "Joy Mathew", "Loft room", m.StateConfirmed, 2, 7, loft),
-		row(2, "Kofi Mensah", "Loft room", m.StateRequested, 5, 7, loft),
-		row(3, "Ana Cruz", "Loft room", m.StateConfirmed, 9, 7, loft),
-		row(4, "Ben Okoro", "Loft room", m.StateCancelled, 20, 7, loft),
-	}}
-	d, _ := open(t, f, ui.To(ui.PageBookings).Set("view", "timeline"))
-	uitest.Wants(t, d.Page(), "16 Nov", "23 Nov")
+	s := smallscheme.New(t)
+	loft := s.Room(s.Member("Pat Lane"), titled("Loft room"))
+	confirm(s, loft, requestWeek(s, loft, "Joy", 6))
+	anas := requestWeek(s, loft, "Ana", 13)
+	requestWeek(s, loft, "Kofi", 16)
+	bens := confirm(s, loft, requestWeek(s, loft, "Ben", 40))
+	s.Do(s.Founder, m.CancelBooking{Booking: bens, Side: m.SideGuest, Reason: m.ReasonPlansChanged})
+	d, _ := show(t, s, s.Founder, asTimeline.Set("whose", "guests").Set("text", "loft"))
+	uitest.Wants(t, d.Page(), "4 Jan", "11 Jan")
 	chart := find[*xwidget.Timeline](t, d)
-	rows := chart.Rows()
-	expect.Len(t, rows, 2)
-	expect.Equal(t, [2]int{rows[0].Bars[0].From, rows[0].Bars[0].To}, [2]int{7, 14})
+	var lanes [][]string
+	for _, row := range chart.Rows() {
+		var bars []string
+		for _, bar := range row.Bars {
+			bars = append(bars, fmt.Sprintf("%d-%d %s", bar.From, bar.To, bar.Text))
+		}
+		lanes = append(lanes, bars)
+	}
+	expect.Equal(t, lanes, [][]string{{"7-14 Joy Example", "14-21 Ana Example · Requested"}, {"17-24 Kofi Example · Requested"}})
 	for _, key := range []fyne.KeyName{fyne.KeyDown, fyne.KeyRight, fyne.KeyReturn} {
 		chart.FocusTarget().TypedKey(&fyne.KeyEvent{Name: key})
 	}
-	expect.Equal(t, d.Routes, []ui.Route{ui.ToID(ui.PageBooking, f.rows[2].Booking)})
+	expect.Equal(t, d.Routes, []ui.Route{ui.ToID(ui.PageBooking, anas)})
 	uitest.Press(t, d, "Later")
 	uitest.Wants(t, d.Page(), "No matching bookings")
 	uitest.Press(t, d, "Today")
 	uitest.Wants(t, d.Page(), "Loft room")
 }
 
-// withRooms has only other trusts' bookings.
-type withRooms struct {
-	fake
-	rooms []m.RoomRow
-}
-
-func (w *withRooms) Rooms(context.Context, m.RoomFilter) ([]m.RoomRow, error) { return w.rooms, nil }
-
-func (w *withRooms) Bookings(ctx context.Context, f m.BookingFilter) ([]m.BookingRow, error) {
-	if f.Mine {
-		return nil, nil
-	}
-	return w.fake.Bookings(ctx, f)
-}
-
 func TestTheTimelineHasEveryRoomAndShadesWhatCannotBeBooked(t *testing.T) {
-	d, data := uitest.New(t), &withRooms{rooms: []m.RoomRow{
-		{Room: m.ID{1}, Title: "Attic", State: m.RoomLive},
-		{Room: m.ID{2}, Title: "Box room", State: m.RoomLive},
-		{Room: m.ID{3}, Title: "Cabin", State: m.RoomPaused},
-		{Room: m.ID{4}, Title: "Den", State: m.RoomLive, Clearance: m.Clearance{Stopped: true}},
-		{Room: m.ID{5}, State: m.RoomRetired},
-	}}
-	data.rows = []m.BookingRow{row(1, "Joy Mathew", "Loft room", m.StateConfirmed, 2, 7, func(b *m.BookingRow) { b.Room = m.ID{2} })}
-	d.Put(bookings.New(d, data, ui.To(ui.PageBookings).Set("view", "timeline").Set("whose", "mine")))
+	s := smallscheme.New(t)
+	rooms, hosts := map[string]m.ID{}, map[string]m.ID{}
+	for _, title := range []string{"Attic", "Box room", "Cabin", "Den", "En-suite"} {
+		hosts[title] = s.Member("Pat Lane")
+		rooms[title] = s.Room(hosts[title], titled(title))
+	}
+	confirm(s, rooms["Box room"], requestWeek(s, rooms["Box room"], "Joy", 6))
+	s.Do(s.Founder, m.MoveRoom{Room: rooms["Cabin"], To: m.RoomPaused})
+	s.Do(s.Founder, m.MoveRoom{Room: rooms["En-suite"], To: m.RoomRetired})
+	lead := s.Join("Tom Price", "RTP", m.RoleLead) // Joy is not his guest
+	s.Do(s.Founder, safety.StopPlacements{Subject: hosts["Den"]})
+	d, _ := show(t, s, lead, asTimeline)
 	rows := find[*xwidget.Timeline](t, d).Rows()
 	expect.Len(t, rows, 4)
 	expect.Len(t, rows[0].Closed, 0)

@@ -3,6 +3,7 @@ package matching_test
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"fyne.io/fyne/v2"
 
@@ -10,67 +11,99 @@ import (
 	"settle.example/settle/app/ui/matching"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/smallscheme"
+	"settle.example/settle/internal/test/storetest"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/match"
 )
 
-// office is a lead's window on a world in memory, in which commands really run.
+// office is a lead's window on a small scheme.
 type office struct {
 	*uitest.Desk
-	t          *testing.T
-	world      *markettest.World
-	lead       *markettest.Device
-	volunteers map[string]*markettest.Device
-	offers     map[string]marketplace.ID
-	screen     ui.Screen
+	t      *testing.T
+	scheme *smallscheme.Scheme
+	lead   *storetest.Computer
+	offers map[string]marketplace.ID
+	screen ui.Screen
 }
 
 func newOffice(t *testing.T) *office {
-	o := &office{
-		Desk: uitest.New(t), t: t, world: markettest.NewWorld(t), volunteers: map[string]*markettest.Device{}, offers: map[string]marketplace.ID{},
-	}
-	o.lead = o.world.Join("Tom Price", "RA2", marketplace.RoleLead)
-	o.Do, o.Time, o.SayYes = o.lead.Try, o.world.Now(), true
+	t.Helper()
+	s := smallscheme.New(t)
+	o := &office{t: t, scheme: s, lead: s.Join("Tom Price", "RA2", marketplace.RoleLead), offers: map[string]marketplace.ID{}}
+	o.Desk = s.Desk(o.lead)
+	o.SayYes = true
+	t.Cleanup(func() { expect.Len(t, o.Failed, 0) })
 	return o
 }
 
-func (o *office) offer(org string, kind marketplace.OfferKind, capacity int, names ...string) {
-	for _, name := range names {
-		o.volunteers[name] = o.world.Join(name, org, marketplace.RoleVolunteer)
-		facts := marketplace.OfferFacts{Kind: kind, Capacity: capacity}
-		if kind == marketplace.OfferPickup {
-			facts.Airports = []string{"LHR"}
-		}
-		o.offers[name] = o.volunteers[name].Do(marketplace.MakeOffer{Facts: facts}).Began[0]
-	}
+// do runs a command on the lead's computer, without the page.
+func (o *office) do(c marketplace.Command) marketplace.Receipt {
+	o.t.Helper()
+	return o.scheme.Do(o.lead, c)
 }
 
-func (o *office) arrival(name, airport string) marketplace.ID {
-	return o.lead.Arrival(func(c *marketplace.RecordArrival) {
-		c.Personal, c.Facts.Airport = marketplace.Personal{Given: name, Flight: "BA 76"}, airport
+func (o *office) makeOffer(volunteer marketplace.ID, kind marketplace.OfferKind, capacity int) marketplace.ID {
+	return o.scheme.Offer(volunteer, kind, func(c *marketplace.MakeOffer) {
+		c.Facts.Capacity = capacity
+		if kind == marketplace.OfferPickup {
+			c.Facts.Airports = []string{"LHR"}
+		}
 	})
 }
 
+// offer adds volunteers who do not use Settle.
+func (o *office) offer(kind marketplace.OfferKind, capacity int, names ...string) {
+	for _, name := range names {
+		o.offers[name] = o.makeOffer(o.scheme.Member(name), kind, capacity)
+	}
+}
+
+// offerInSettle adds a volunteer who answers on their own computer.
+func (o *office) offerInSettle(org string, kind marketplace.OfferKind, name string) {
+	o.offers[name] = o.makeOffer(o.scheme.Join(name, org, marketplace.RoleVolunteer).Person, kind, 1)
+}
+
+// arrival records a nurse who lands in 5 weeks.
+func (o *office) arrival(name, airport string, edit ...func(*marketplace.RecordArrival)) marketplace.ID {
+	o.t.Helper()
+	lands := marketplace.InstantOf(time.Date(2027, 2, 9, 6, 5, 0, 0, time.UTC))
+	c := marketplace.RecordArrival{
+		Facts:    marketplace.ArrivalFacts{Group: "nurse", Route: marketplace.RouteInternational, At: lands, Airport: airport, Nights: 28},
+		Personal: marketplace.Personal{Given: name, Flight: "BA 76"},
+	}
+	for _, f := range edit {
+		f(&c)
+	}
+	return o.do(c).Began[0]
+}
+
 func (o *office) ask(arrival marketplace.ID, kind marketplace.OfferKind, names ...string) {
+	o.t.Helper()
 	request := match.Request{Need: match.Need{Arrival: arrival, Kind: kind}}
 	for _, name := range names {
 		request.Offers = append(request.Offers, o.offers[name])
 	}
-	o.lead.Do(match.AskInTurn{Requests: []match.Request{request}})
+	o.do(match.AskInTurn{Requests: []match.Request{request}})
+}
+
+// requestTo returns the first request that a volunteer was sent.
+func (o *office) requestTo(name string) *marketplace.Pairing {
+	o.t.Helper()
+	offer, err := match.Read(o.t.Context(), o.lead.Store, marketplace.View.Offer, o.offers[name])
+	expect.NoError(o.t, err)
+	expect.AtLeast(o.t, len(offer.Pairings), 1, name)
+	return offer.Pairings[0]
 }
 
 func (o *office) open(r ui.Route) {
-	o.screen = matching.New(o.Desk, o.lead, r)
+	o.screen = matching.New(o.Desk, o.lead.Store, r)
 	o.Put(o.screen)
 }
 
 // reload does what the desktop does after a change.
-func (o *office) reload() {
-	o.world.Later()
-	o.lead.TakeTurns()
-	o.screen.(ui.Reloader).Reload(marketplace.Change{})
-}
+func (o *office) reload() { o.screen.(ui.Reloader).Reload(marketplace.Change{}) }
 
 func (o *office) pressIn(in fyne.CanvasObject, texts ...string) {
 	o.t.Helper()

@@ -22,17 +22,18 @@ const (
 
 func TestTheLeadsOrderSurvivesAReloadAndIsAsked(t *testing.T) {
 	o := newOffice(t)
-	o.offer("RA2", buddy, 1, strings.Fields("Al Bo Cy Di Ed Flo Gus Hal Ivy Jo")...)
+	o.offer(buddy, 1, strings.Fields("Al Bo Cy Di Ed Flo Gus Hal Ivy Jo")...)
 	need := match.Need{Arrival: o.arrival("Anu", "LHR"), Kind: buddy}
-	ranking, _ := match.Rank(o.lead.View(), need)
+	ranking, err := match.Read(t.Context(), o.lead.Store, match.Rank, need)
+	expect.NoError(t, err)
 	best := ranking.Candidates
 	o.open(ui.FindVolunteer(need))
 	o.wants("Find a volunteer for Anu", "5. "+best[4].Name, "Helping 0 now (limit 1)")
 	o.press("Show more volunteers (5)", "Add", "Add", "Add", "Add", "Move "+best[1].Name+" up", "Remove "+best[2].Name+" from the list")
 	enter(o.Page(), "Note", "Works nights")
-	o.lead.Ask(best[3].Offer, o.arrival("Ben", "LHR"))
+	o.do(marketplace.AskVolunteer{Offer: best[3].Offer, Arrival: o.arrival("Ben", "LHR")})
 	o.reload()
-	o.press("Send request")
+	o.press("Ask by phone")
 	want := []marketplace.ID{best[1].Offer, best[0].Offer, best[4].Offer, best[5].Offer, best[6].Offer, best[7].Offer}
 	expect.Equal(t, o.lastRequests(), []match.Request{{Need: need, Offers: want, Note: "Works nights"}})
 	o.wants(best[1].Name+" has until", best[0].Name+" will be asked next")
@@ -40,10 +41,9 @@ func TestTheLeadsOrderSurvivesAReloadAndIsAsked(t *testing.T) {
 
 func TestOnlyChosenVolunteersAreAskedForSomeoneWithAWish(t *testing.T) {
 	o := newOffice(t)
-	o.offer("RA2", buddy, 1, "Al", "Bo")
-	amina := o.lead.Arrival(func(c *marketplace.RecordArrival) {
-		c.Personal = marketplace.Personal{Given: "Amina", Wish: "A woman, please"}
-	})
+	o.offerInSettle("RA2", buddy, "Al")
+	o.offerInSettle("RA2", buddy, "Bo")
+	amina := o.arrival("Amina", "LHR", func(c *marketplace.RecordArrival) { c.Personal.Wish = "A woman, please" })
 	o.open(ui.FindVolunteer(match.Need{Arrival: amina, Kind: buddy}))
 	o.press("Send request")
 	o.wants("A woman, please", "Add at least one volunteer")
@@ -53,7 +53,7 @@ func TestOnlyChosenVolunteersAreAskedForSomeoneWithAWish(t *testing.T) {
 
 func TestOneOffHelpNeedsATimeAndSomeoneToAsk(t *testing.T) {
 	o := newOffice(t)
-	o.offer("RA2", marketplace.OfferBank, 1, "Al")
+	o.offerInSettle("RA2", marketplace.OfferBank, "Al")
 	o.open(ui.FindVolunteer(match.Need{Arrival: o.arrival("Anu", "LHR"), Kind: marketplace.OfferBank}))
 	o.press("Send request")
 	o.wants("Enter the date and time")
@@ -69,7 +69,7 @@ func TestOneOffHelpNeedsATimeAndSomeoneToAsk(t *testing.T) {
 
 func TestAMissingPickupLeadsToTheReason(t *testing.T) {
 	o := newOffice(t)
-	o.offer("RA2", pickup, 3, "Al")
+	o.offer(pickup, 3, "Al")
 	way := marketplace.Way{Label: "Ask", Do: marketplace.AskVolunteer{Arrival: o.arrival("Anu", "LGW"), Wanted: pickup}, Open: true}
 	o.pressIn(ui.WayButtons(o.Desk, []marketplace.Way{way})[0], "Ask")
 	o.open(last(o.Routes))
@@ -82,7 +82,7 @@ func TestAMissingPickupLeadsToTheReason(t *testing.T) {
 
 func TestACohortSharesACarAndReportsWhatWasRefused(t *testing.T) {
 	o := newOffice(t)
-	o.offer("RA2", pickup, 3, "Al")
+	o.offer(pickup, 3, "Al")
 	anu := o.arrival("Anu", "LHR")
 	o.arrival("Ben", "LHR")
 	o.arrival("Chi", "LGW")
@@ -101,7 +101,7 @@ func TestACohortSharesACarAndReportsWhatWasRefused(t *testing.T) {
 	before.SetText("")
 	before.OnBlur()
 
-	o.lead.Do(marketplace.CloseArrival{Arrival: anu})
+	o.do(marketplace.CloseArrival{Arrival: anu})
 	o.reload()
 	o.press("Request help for 2 people")
 	expect.Contains(t, last(o.Asked).Body, "1 volunteer who may be asked is not approved.")
@@ -111,7 +111,7 @@ func TestACohortSharesACarAndReportsWhatWasRefused(t *testing.T) {
 
 func TestSomeoneLeftOutDoesNotComeBackAsAReserve(t *testing.T) {
 	o := newOffice(t)
-	o.offer("RA2", buddy, 1, "Al", "Bo")
+	o.offer(buddy, 1, "Al", "Bo")
 	o.arrival("Anu", "LHR")
 	o.open(ui.To(ui.PageMatch))
 	uitest.All[*xwidget.Grid](o.Page())[0].OnActivated(0)
@@ -126,8 +126,9 @@ func TestSomeoneLeftOutDoesNotComeBackAsAReserve(t *testing.T) {
 
 func TestAnswersGivenByPhone(t *testing.T) {
 	o := newOffice(t)
-	o.offer("RA2", pickup, 1, "Al", "Bo")
-	o.offer("RXX", buddy, 1, "Cy")
+	o.offerInSettle("RA2", pickup, "Al")
+	o.offerInSettle("RA2", pickup, "Bo")
+	o.offerInSettle("RXX", buddy, "Cy")
 	anu := o.arrival("Anu", "LHR")
 	o.ask(anu, pickup, "Al", "Bo")
 	o.ask(anu, buddy, "Cy")
@@ -145,7 +146,7 @@ func TestAnswersGivenByPhone(t *testing.T) {
 
 func TestAColleagueIsAddedChangedAndRemoved(t *testing.T) {
 	o := newOffice(t)
-	o.offer("RA2", marketplace.OfferMentor, 1, "Joan Mensah", "Sunil Rao")
+	o.offer(marketplace.OfferMentor, 1, "Joan Mensah", "Sunil Rao")
 	list := ui.To(ui.PageMatch).Set("view", "colleagues")
 	o.open(list)
 	o.press("Add a colleague")
@@ -174,9 +175,9 @@ func TestAColleagueIsAddedChangedAndRemoved(t *testing.T) {
 
 func TestWhoeverLandsSoonestIsFirstEvenWithoutAVolunteer(t *testing.T) {
 	o := newOffice(t)
-	o.offer("RA2", pickup, 1, "Al")
+	o.offer(pickup, 1, "Al")
 	o.arrival("Anu", "LHR")
-	o.lead.Arrival(func(c *marketplace.RecordArrival) { c.Facts.At, c.Facts.Airport = o.world.Instant()+4*24*3600, "LGW" })
+	o.arrival("Ben", "LGW", func(c *marketplace.RecordArrival) { c.Facts.At = marketplace.InstantOf(o.Now().AddDate(0, 0, 4)) })
 	o.open(ui.FindVolunteer(match.Need{Kind: pickup}))
 	grid := uitest.All[*xwidget.Grid](o.Page())[0]
 	expect.Contains(t, grid.Cells(0)[0].Secondary, "LGW")

@@ -10,12 +10,12 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/sqlite"
 )
 
 // slowSource lets the user act while a query is running.
 type slowSource struct {
-	match.Source
+	*sqlite.Store
 	meanwhile func()
 }
 
@@ -24,14 +24,14 @@ func (s *slowSource) WithView(ctx context.Context, read func(marketplace.View) e
 		s.meanwhile = nil
 		act()
 	}
-	return s.Source.WithView(ctx, read)
+	return s.Store.WithView(ctx, read)
 }
 
 func TestMatchingCanBeStoppedAndStartedAgain(t *testing.T) {
 	o := newOffice(t)
-	o.offer("RA2", pickup, 1, "Al")
+	o.offer(pickup, 1, "Al")
 	o.arrival("Anu", "LHR")
-	source := &slowSource{Source: o.lead}
+	source := &slowSource{Store: o.lead.Store}
 	screen := matching.New(o.Desk, source, ui.Route{}.Set("kind", "pickup"))
 	o.Put(screen)
 	screen.(ui.Reloader).Reload(marketplace.Change{Kinds: []marketplace.AggregateKind{marketplace.AggregateOffer}})
@@ -45,9 +45,9 @@ func TestMatchingCanBeStoppedAndStartedAgain(t *testing.T) {
 
 func TestVolunteersToRecruitShowsProgressAndCanBeStopped(t *testing.T) {
 	o := newOffice(t)
-	o.offer("RA2", pickup, 1, "Al")
+	o.offer(pickup, 1, "Al")
 	o.arrival("Anu", "LHR")
-	source := &slowSource{Source: o.lead}
+	source := &slowSource{Store: o.lead.Store}
 	o.Put(matching.New(o.Desk, source, ui.Route{}.Set("kind", "pickup")))
 
 	var panel *xwidget.ProgressPanel
@@ -58,6 +58,8 @@ func TestVolunteersToRecruitShowsProgressAndCanBeStopped(t *testing.T) {
 	}
 	o.press("Volunteers to recruit")
 	expect.Equal(t, panel.Done, 0)
+	expect.Equal(t, o.Failed, []error{context.Canceled}, "which the window does not show")
+	o.Failed = nil
 	expect.Len(t, o.Sheets, 0)
 	uitest.Lacks(t, o.Page(), "Cancel")
 	o.wants("Request help for 1 person")

@@ -11,33 +11,31 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/smallscheme"
 	m "settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/reply"
+	"settle.example/settle/marketplace/sqlite"
 )
 
-// store has one request to Nora Field.
-type store struct {
-	*markettest.Device
+// asked is a scheme whose founder has requested the room of Nora Field, who does not use Settle.
+type asked struct {
+	*smallscheme.Scheme
 	request notice.Notice
-	saved   []m.Command
-	onDo    func()
 }
 
-func (s *store) Notices(context.Context, m.ID) ([]notice.Notice, error) {
-	return []notice.Notice{s.request}, nil
+func newAsked(t *testing.T) *asked {
+	t.Helper()
+	s := smallscheme.New(t)
+	notices, err := s.Founder.Notices(t.Context(), s.Request(s.Room(s.Member("Nora Field")), s.Guest("Anu", 30), 30))
+	expect.NoError(t, err)
+	expect.Len(t, notices, 1)
+	return &asked{s, notices[0]}
 }
 
-func (s *store) Referenced(context.Context, string) ([]m.ID, error) { return []m.ID{s.request.ID}, nil }
+func (s *asked) state() m.BookingState { return s.Booking(s.request.ID).State }
 
-func (s *store) Do(_ context.Context, c m.Command) (m.Receipt, error) {
-	if s.saved = append(s.saved, c); s.onDo != nil {
-		defer s.onDo()
-	}
-	return s.Try(c)
-}
-
-func (s *store) row(from string) string {
+func (s *asked) row(from string) string {
 	return fmt.Sprintf("From\tSubject\n%s\tAccept (%.10s) [%s]\n", from, s.request.ID.String(), s.request.Check())
 }
 
@@ -45,17 +43,18 @@ type page struct{ *replies.Panel }
 
 func (p page) Content() fyne.CanvasObject { return xwidget.VBox(0, p.Panel.Content()) }
 
-func open(t *testing.T) (*uitest.Desk, *store, *replies.Panel) {
-	w := markettest.NewWorld(t)
-	s := &store{Device: w.Join("Bea Moss", "RA2", m.RoleLead)}
-	room, now := w.Join("Nora Field", "RA2", m.RoleHost).Room(), m.InstantOf(s.View().Now())
-	s.request = notice.Of([]notice.Agreement{{
-		ID: s.Request(room, s.Arrival(), w.Stay(30, 28)), Room: room, Dates: w.Stay(30, 28), Stage: notice.Asked, AnswerBy: now + 60,
-		Details: notice.Details{Name: "Nora Field", Guest: "Anu Roy", MayAnswer: true}, Lands: now + 86400, Airport: "LHR",
-	}}, now)[0]
-	desk := uitest.New(t)
-	panel := replies.New(desk, s, func() {})
+func (s *asked) show(store reply.Store) (*uitest.Desk, *replies.Panel) {
+	desk := s.Desk(s.Founder)
+	panel := replies.New(desk, store, func() {})
 	desk.Put(page{panel})
+	s.T.Cleanup(func() { expect.Len(s.T, desk.Failed, 0) })
+	return desk, panel
+}
+
+func open(t *testing.T) (*uitest.Desk, *asked, *replies.Panel) {
+	t.Helper()
+	s := newAsked(t)
+	desk, panel := s.show(s.Founder.Store)
 	return desk, s, panel
 }
 
@@ -66,9 +65,9 @@ func TestRepliesArePreviewedThenSaved(t *testing.T) {
 		panel.Pasted(s.row("Nora Field"))
 	}
 	uitest.Wants(t, desk.Page(), "1 reply ready to save.", "Accepts", "Outlook .msg file")
-	expect.Len(t, s.saved, 0)
+	expect.Equal(t, s.state(), m.StateRequested)
 	uitest.Press(t, desk, "Save 1 reply")
-	expect.Len(t, s.saved, 1)
+	expect.Equal(t, s.state(), m.StateAccepted)
 	uitest.Wants(t, desk.Page(), "1 reply saved.", "Accepted by email")
 	uitest.Lacks(t, desk.Page(), "Save 1 reply")
 }
@@ -76,10 +75,10 @@ func TestRepliesArePreviewedThenSaved(t *testing.T) {
 func TestTheLeadDecidesADoubtfulReply(t *testing.T) {
 	desk, s, panel := open(t)
 	panel.Pasted(s.row("Norman Field"))
-	uitest.Wants(t, desk.Page(), "For you to decide", "name does not match Nora Field", "for Anu Roy. The flight lands on", "(LHR)")
+	uitest.Wants(t, desk.Page(), "For you to decide", "name does not match Nora Field", "for Anu Example. The flight lands on", "(LHR)")
 	uitest.Lacks(t, desk.Page(), "Save 1 reply")
 	uitest.Press(t, desk, "Record as accepted")
-	expect.Equal(t, desk.Done[0], s.request.Answer(true))
+	expect.Equal(t, s.state(), m.StateAccepted)
 	uitest.Wants(t, desk.Page(), "1 reply saved.")
 	uitest.Lacks(t, desk.Page(), "Check that the answer")
 }
@@ -92,11 +91,24 @@ func TestThePanelClosesWhenNothingIsLeftToRead(t *testing.T) {
 	expect.Equal(t, panel.Content().Visible(), false)
 }
 
+// watchedStore lets a test look at the page after each command, while a save is under way.
+type watchedStore struct {
+	*sqlite.Store
+	onDo func()
+}
+
+func (s *watchedStore) Do(ctx context.Context, c m.Command) (m.Receipt, error) {
+	defer s.onDo()
+	return s.Store.Do(ctx, c)
+}
+
 func TestNoHalfSavedPreviewIsShown(t *testing.T) {
-	desk, s, panel := open(t)
+	s := newAsked(t)
+	store := &watchedStore{Store: s.Founder.Store}
+	desk, panel := s.show(store)
 	panel.Pasted(s.row("Nora Field"))
 	during := ""
-	s.onDo = func() {
+	store.onDo = func() {
 		panel.Reload(m.Change{})
 		during = uitest.Said(desk.Page())
 	}
@@ -110,7 +122,7 @@ func TestRepliesWithUnclearSignaturesAreSavedTogether(t *testing.T) {
 	panel.Pasted(fmt.Sprintf("From: Nora Field\nSubject: Accept (%.10s) [%s]\n\nNora Field\nWard 5\nCardiology", s.request.ID.String(), s.request.Check()))
 	uitest.Wants(t, desk.Page(), "Check these words: “Cardiology”", "Accepts")
 	uitest.Press(t, desk, "Save down to here (1 reply)")
-	expect.Equal(t, s.saved, []m.Command{s.request.Answer(true)})
+	expect.Equal(t, s.state(), m.StateAccepted)
 }
 
 func TestADeclineIsMarkedAmongTheClearAnswers(t *testing.T) {
@@ -137,5 +149,5 @@ func TestAnAnswerThatIsLeftOutIsNotSaved(t *testing.T) {
 	uitest.Lacks(t, desk.Page(), "Save 1 reply")
 	uitest.Find(desk.Page(), func(*xwidget.CheckBox) bool { return true }).Tapped(nil)
 	uitest.Press(t, desk, "Save down to here (0 replies)")
-	expect.Len(t, s.saved, 0)
+	expect.Equal(t, s.state(), m.StateRequested)
 }

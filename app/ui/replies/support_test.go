@@ -13,8 +13,9 @@ import (
 
 const supportRequest = "From: Remi Cole <remi@example.org>\nSubject: I would like a mentor (support page)\n\nMy job and where I work: Ward 5"
 
-func onlyColleague(t *testing.T, s *store) match.Colleague {
-	all, err := match.Colleagues(s.View(), "")
+func onlyColleague(t *testing.T, s *asked) match.Colleague {
+	t.Helper()
+	all, err := match.Read(t.Context(), s.Founder.Store, match.Colleagues, "")
 	expect.NoError(t, err)
 	expect.Len(t, all, 1)
 	return all[0]
@@ -22,7 +23,6 @@ func onlyColleague(t *testing.T, s *store) match.Colleague {
 
 func TestASupportRequestFillsInTheFormAndLeadsToAVolunteer(t *testing.T) {
 	desk, s, panel := open(t)
-	desk.Do = s.Try
 	panel.Pasted(supportRequest)
 	uitest.Wants(t, desk.Page(), "Remi Cole has asked for a mentor.")
 	uitest.Press(t, desk, "Add as a colleague")
@@ -42,7 +42,6 @@ func TestASupportRequestFillsInTheFormAndLeadsToAVolunteer(t *testing.T) {
 
 func TestAddingAColleagueLosesNoOtherReply(t *testing.T) {
 	desk, s, panel := open(t)
-	desk.Do = s.Try
 	panel.Pasted(supportRequest)
 	panel.Pasted(s.row("Nora Field"))
 	uitest.Press(t, desk, "Add as a colleague")

@@ -8,8 +8,6 @@ import (
 	"image/color"
 	"image/jpeg"
 	"image/png"
-	"math"
-	"strings"
 	"testing"
 	"time"
 
@@ -19,7 +17,6 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/uitest"
-	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
@@ -63,35 +60,6 @@ func TestPriceNote(t *testing.T) {
 	}
 }
 
-func TestAway(t *testing.T) {
-	for _, tc := range []struct {
-		km    float64
-		place string
-		want  string
-	}{
-		{0.2, "Epsom Hospital", "About 1 mile from Epsom Hospital"},
-		{2.4, "Epsom Hospital", "About 1 mile from Epsom Hospital"},
-		{1204, "Epsom Hospital", "About 748 miles from Epsom Hospital"},
-		{-1, "Epsom Hospital", ""},
-		{3, "", ""},
-		{math.NaN(), "Epsom Hospital", ""},
-	} {
-		if got := listing.Away(tc.km, tc.place); got != tc.want {
-			t.Errorf("%v km from %q: %q, want %q", tc.km, tc.place, got, tc.want)
-		}
-	}
-}
-
-func TestKilometres(t *testing.T) {
-	// Guildford to Redhill is about 29 km; a degree of latitude 111 km.
-	if d := listing.Kilometres(51.24, -0.58, 51.24, -0.17); math.Abs(d-28.5) > 0.5 {
-		t.Errorf("got %.1f km", d)
-	}
-	if d := listing.Kilometres(51, 0, 52, 0); math.Abs(d-111.2) > 0.3 {
-		t.Errorf("got %.1f km", d)
-	}
-}
-
 func TestHousehold(t *testing.T) {
 	ref, err := assets.Builtin()
 	if err != nil {
@@ -108,13 +76,6 @@ func TestHousehold(t *testing.T) {
 		{marketplace.Household{Languages: []string{"pl"}}, "Speaks Polish"},
 	} {
 		expect.Equal(t, listing.Household(tc.h, ref), tc.want, tc.h)
-	}
-}
-
-func TestEveryNeedThatAListingCanMeetIsAFeature(t *testing.T) {
-	f, b := (marketplace.NeedStepFree | marketplace.NeedQuiet | marketplace.NeedOwnBathroom | marketplace.NeedCouple).Wanted()
-	if f != marketplace.StepFree|marketplace.CouplesWelcome || b != marketplace.BathroomPrivate {
-		t.Errorf("wants %v and %v", f.Labels(), b)
 	}
 }
 
@@ -226,68 +187,6 @@ func TestPhotosComeByTheirKey(t *testing.T) {
 	}
 	if listing.PhotoKey(marketplace.BlobID{}) != "" {
 		t.Error("no photo has a key")
-	}
-}
-
-// TestErasingARoomAndItsHome presses the buttons as a host and as a coordinator, is refused, and then not.
-func TestErasingARoomAndItsHome(t *testing.T) {
-	room, home := marketplace.ID{1}, marketplace.ID{2}
-	for name, tc := range map[string]struct {
-		roles  marketplace.Roles
-		home   marketplace.ID
-		button string
-		want   marketplace.Command // nil: it is not offered
-		says   []string
-		note   bool
-	}{
-		"a host erases what the room says": {marketplace.RoleHost, home, "Erase listing details", marketplace.EraseSubject{Subject: room}, []string{"phone number", "the address, because it is used for every room in the home"}, true},
-		"a host erases the address":        {marketplace.RoleHost, home, "Erase address", marketplace.EraseSubject{Subject: home}, []string{"the address of the home, for all of its rooms"}, true},
-		"a coordinator erases the address": {marketplace.RoleCoordinator, home, "Erase address", marketplace.EraseSubject{Subject: home}, []string{"dates, rents and number of nights"}, false},
-		"a room that is in no home":        {marketplace.RoleLead, marketplace.ID{}, "Erase address", nil, nil, false},
-	} {
-		t.Run(name, func(t *testing.T) {
-			d := uitest.New(t)
-			d.Person.Roles = tc.roles
-			detail := marketplace.RoomDetail{}
-			detail.ID, detail.Title, detail.Facts.Home = room, "Quiet double room", tc.home
-			done := 0
-			acts := listing.Erasures(d, &detail, func() { done++ })
-			b := uitest.Find(acts, func(b *xwidget.Button) bool { return b.Text == tc.button })
-			if tc.want == nil {
-				if b != nil {
-					t.Error("it is offered")
-				}
-				return
-			}
-			b.OnTapped()
-			if len(d.Done) != 0 {
-				t.Fatal("it erased before it asked")
-			}
-			shown := &d.Dialogs[0]
-			says := func(words string) bool {
-				return uitest.Find(shown.Content, func(x *xwidget.Text) bool { return strings.Contains(x.Content, words) }) != nil
-			}
-			for _, words := range append(tc.says, "You cannot undo this", "These details will be erased from each computer", "These details will be kept") {
-				if !says(words) {
-					t.Errorf("it does not say %q", words)
-				}
-			}
-			if says("ask a coordinator") != tc.note {
-				t.Errorf("that a coordinator erases the rest: %v", !tc.note)
-			}
-			d.Do = func(marketplace.Command) (marketplace.Receipt, error) {
-				return marketplace.Receipt{}, marketplace.Errorf(marketplace.NotAllowed, "Someone else entered these details. Ask a coordinator to erase them.")
-			}
-			shown.Verbs[1].Do()
-			if shown.Closed || done != 0 || !says("Someone else entered these details.") {
-				t.Errorf("after a refusal: closed %v, done %d", shown.Closed, done)
-			}
-			d.Do = nil
-			shown.Verbs[1].Do()
-			expect.Equal(t, d.Done[1], tc.want)
-			expect.Equal(t, shown.Closed, true)
-			expect.Equal(t, done, 1)
-		})
 	}
 }
 

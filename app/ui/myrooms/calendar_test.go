@@ -4,32 +4,73 @@ import (
 	"testing"
 
 	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/internal/test/smallscheme"
+	m "settle.example/settle/marketplace"
 )
 
+func calendarOf(d *uitest.Desk) *xwidget.OccupancyCalendar {
+	return first[*xwidget.OccupancyCalendar](d.Page())
+}
+
+func selectNights(d *uitest.Desk, nights m.Range) {
+	c := calendarOf(d)
+	c.SetRange(nights.From.Time(), nights.To.Time())
+	c.OnRange(nights.From.Time(), nights.To.Time())
+}
+
 func TestNightsAreOnlyHeldOnceTheHostHasAccepted(t *testing.T) {
-	f := busy()
-	accepted := marketplace.Range{From: on(12, 20), To: on(12, 27)}
-	f.detail.Busy = append(f.detail.Busy, marketplace.Busy{Range: accepted, Booking: marketplace.ID{52}, State: marketplace.StateAccepted})
-	c := calendarOf(start(t, f, single))
-	expect.Equal(t, c.State(on(12, 8).Time()).String(), "requested")
-	expect.Equal(t, c.State(on(12, 21).Time()).String(), "held", "although these nights are also requested")
+	h := newHosted(t)
+	h.Request(h.room, h.Guest("Amara", 16), 16)
+	h.Do(h.host, m.AcceptBooking{Booking: h.Request(h.room, h.Guest("Jaya", 30), 30)})
+	c := calendarOf(h.open(pageOf(h.room)))
+	expect.Equal(t, c.State((h.Today() + 17).Time()).String(), "requested")
+	expect.Equal(t, c.State((h.Today() + 31).Time()).String(), "held", "although these nights are also requested")
 }
 
 func TestTheCalendarNamesTheHostsOtherRoom(t *testing.T) {
-	f, host := busy(), marketplace.ID{77}
-	f.detail.Facts.Host = host
-	area := f.detail.Facts.Outcode
-	f.rooms = []marketplace.RoomRow{
-		{Room: f.detail.ID, Title: "This very room", Outcode: area, Host: host},
-		{Room: marketplace.ID{78}, Title: "Box room", Outcode: area, Host: host},
-		{Room: marketplace.ID{79}, Title: "A neighbour’s room", Outcode: area, Owner: marketplace.ID{80}},
-	}
-	page := start(t, f, single).Page()
-	uitest.Wants(t, page, "does not block them in", "Box room")
-	uitest.Lacks(t, page, "This very room", "A neighbour’s room")
+	const warning = "does not block them in"
+	s := smallscheme.New(t)
+	nora := s.Member("Nora Field")
+	room := s.Room(nora, titled("This very room"))
+	s.Room(s.Member("Tom Hale"), titled("A neighbour’s room"))
+	uitest.Lacks(t, open(s, s.Founder, pageOf(room)).Page(), warning)
 
-	f.rooms = f.rooms[:1]
-	uitest.Lacks(t, start(t, f, single).Page(), "does not block them in")
+	s.Room(nora, titled("Box room"))
+	d := open(s, s.Founder, pageOf(room))
+	uitest.Wants(t, d.Page(), warning)
+	uitest.Wants(t, cardWith(d, warning), "Box room")
+	uitest.Lacks(t, cardWith(d, warning), "This very room", "A neighbour’s room")
+}
+
+func TestNightsAreBlockedAndOpened(t *testing.T) {
+	const block, unblock = "Block these nights", "Unblock these nights"
+	h, nights := newHosted(t), m.Range{From: on(1, 11), To: on(1, 14)}
+	d := h.open(pageOf(h.room))
+	press := func(button, not string) {
+		t.Helper()
+		uitest.Lacks(t, d.Page(), block, unblock)
+		selectNights(d, nights)
+		uitest.Lacks(t, d.Page(), not)
+		uitest.Press(t, d, button)
+		expect.Equal(t, calendarOf(d).From.IsZero(), true)
+	}
+	press(block, unblock)
+	blocks := h.Listing(h.room).Blocks
+	expect.Len(t, blocks, 1)
+	expect.Equal(t, blocks[0].Range, nights)
+
+	press(unblock, block)
+	expect.Len(t, h.Listing(h.room).Blocks, 0)
+	expect.Equal(t, d.Toasts, []string{"Nights blocked: 11 to 13 January.", "Nights unblocked: 11 to 13 January."})
+}
+
+func TestNightsOfAGuestOfferNothing(t *testing.T) {
+	h := newHosted(t)
+	h.MoveIn(h.room, h.Guest("Jaya", 1))
+	d := h.open(pageOf(h.room))
+	selectNights(d, m.Range{From: h.Today() - 1, To: h.Today() + 3})
+	uitest.Wants(t, d.Page(), "All of these nights are already booked or requested.")
+	uitest.Lacks(t, d.Page(), "Block these nights")
 }

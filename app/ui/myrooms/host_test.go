@@ -1,97 +1,95 @@
 package myrooms_test
 
 import (
-	"context"
 	"testing"
 
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/myrooms"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/internal/test/smallscheme"
+	"settle.example/settle/internal/test/storetest"
+	m "settle.example/settle/marketplace"
 )
 
-type withContact struct{ *fake }
-
-func (withContact) Contact(_ context.Context, person marketplace.ID) (marketplace.ContactDetails, error) {
-	return marketplace.ContactDetails{Person: person, Email: "nora@example.org"}, nil
+func editContact(t *testing.T, s *smallscheme.Scheme, host *storetest.Computer) *uitest.Desk {
+	t.Helper()
+	d := open(s, host, all)
+	uitest.Unfold(d.Page())
+	uitest.Press(t, d, "Edit contact details")
+	return d
 }
 
 func TestAHostWithoutARoomOpensTheirContactDetails(t *testing.T) {
-	host := uitest.New(t)
-	host.Person.Roles = marketplace.RoleHost
-	host.Put(myrooms.New(host, withContact{&fake{}}, ui.To(ui.PageMyRooms)))
-	uitest.Unfold(host.Page())
-	uitest.Press(t, host, "Edit contact details")
-	expect.Equal(t, inDialog(host, func(*xwidget.TextField) bool { return true }).Text(), "nora@example.org")
+	s := smallscheme.New(t)
+	host := s.Join("Nora Field", "RA2", m.RoleHost)
+	s.Do(host, m.SetContact{Email: new("nora@example.org")})
+	d := editContact(t, s, host)
+	expect.Equal(t, first[*xwidget.TextField](d.LastDialog().Content).Text(), "nora@example.org")
 }
 
 func TestSavingContactDetailsChoosesWhoAnswersOnlyIfAsked(t *testing.T) {
-	for value, want := range map[string]marketplace.Switch{"": marketplace.SwitchKept, "me": marketplace.SwitchOff, "leads": marketplace.SwitchOn} {
-		host := uitest.New(t)
-		host.Person.Roles = marketplace.RoleHost
-		host.Put(myrooms.New(host, withContact{&fake{}}, ui.To(ui.PageMyRooms)))
-		uitest.Unfold(host.Page())
-		uitest.Press(t, host, "Edit contact details")
-		inDialog(host, func(*xwidget.RadioGroup) bool { return true }).SetValue(value)
-		host.Dialogs[len(host.Dialogs)-1].Verbs[1].Do()
-		expect.Equal(t, host.Done[0].(marketplace.SetContact).LeadsAnswer, want, value)
+	h := newHosted(t)
+	for _, step := range []struct {
+		answer              string
+		chosen, leadsAnswer bool
+	}{{"", false, false}, {"me", true, false}, {"leads", true, true}} {
+		d := editContact(t, h.Scheme, h.host)
+		first[*xwidget.TextField](d.LastDialog().Content).SetText("sian@example.org")
+		first[*xwidget.RadioGroup](d.LastDialog().Content).SetValue(step.answer)
+		d.LastDialog().Verbs[1].Do()
+		saved, err := h.host.Contact(t.Context(), h.host.Person)
+		expect.NoError(t, err)
+		expect.Equal(t, saved.Email, "sian@example.org")
+		expect.Equal(t, []bool{saved.OwnChoice, saved.LeadsAnswer}, []bool{step.chosen, step.leadsAnswer}, step.answer)
 	}
 }
 
 func TestAHostIsNotAskedToListTheirRoomAgain(t *testing.T) {
-	host := uitest.New(t)
-	host.Person.Roles, host.Person.Person = marketplace.RoleHost, marketplace.ID{9}
-	listed := marketplace.RoomRow{Room: marketplace.ID{21}, Title: "Loft", Owner: host.Person.Person}
-	host.Put(myrooms.New(host, &fake{unclaimed: []marketplace.RoomRow{listed}}, all))
-	uitest.Wants(t, host.Page(), "Your trust added this room", "Check listing")
-	uitest.Lacks(t, host.Page(), "You have not offered a room yet")
+	s := smallscheme.New(t)
+	host := s.Join("Nora Field", "RA2", m.RoleHost)
+	importRoom(s, "Loft", "GU2", m.ImportRoom{Owner: host.Person})
+	page := open(s, host, all).Page()
+	uitest.Wants(t, page, "Your trust added this room", "Check listing")
+	uitest.Lacks(t, page, "You have not offered a room yet")
 }
 
 func TestAHostReachesTheirGuestsAndTaxFromMyRooms(t *testing.T) {
-	host, f := uitest.New(t), busy()
-	host.Person.Roles = marketplace.RoleHost
-	f.rooms, f.unclaimed = f.rooms[:1], nil
-	f.rooms[0].Host = host.Person.Person
-	coming, past := request(), request()
-	coming.Booking, coming.State, coming.Guest = marketplace.ID{51}, marketplace.StateConfirmed, "Jaya Menon"
-	past.Booking, past.State, past.Guest = marketplace.ID{52}, marketplace.StateCompleted, "Ravi Nair"
-	past.ArrivedOn, past.LeftOn = past.Dates.From+1, past.Dates.From+34
-	f.bookings = []marketplace.BookingRow{past, coming}
-	uitest.Shot(t, host, "myrooms-guests", myrooms.New(host, f, all))
-	uitest.Wants(t, uitest.Unfold(host.Page()), "Jaya Menon", "Ravi Nair", "33 nights")
+	h := newHosted(t)
+	past := h.Book(h.room, h.Guest("Ravi", 1), 1)
+	h.goTo(on(1, 7))
+	h.Do(h.Founder, m.MarkArrived{Booking: past, On: h.Today()})
+	h.goTo(on(2, 9))
+	h.Do(h.host, m.MarkLeft{Booking: past, On: h.Today()})
+	coming := h.Book(h.room, h.Guest("Jaya", 16), 16)
+
+	d := h.open(all)
+	uitest.Picture(t, d, "myrooms-guests")
+	uitest.Wants(t, uitest.Unfold(d.Page()), "Jaya Example", "Ravi Example", "33 nights")
 	for _, button := range []string{"View booking", "View all bookings", "Income and tax"} {
-		uitest.Press(t, host, button)
+		uitest.Press(t, d, button)
 	}
-	expect.Equal(t, host.Routes, []ui.Route{
-		ui.ToID(ui.PageBooking, coming.Booking), ui.To(ui.PageBookings).Set("view", "list").Set("state", "any").Set("whose", "mine"), all.Set("view", "tax"),
+	expect.Equal(t, d.Routes, []ui.Route{
+		ui.ToID(ui.PageBooking, coming), ui.To(ui.PageBookings).Set("view", "list").Set("state", "any").Set("whose", "mine"), taxes,
 	})
 }
 
 func TestALeadIsToldWhoseRoomTheyHaveChanged(t *testing.T) {
+	s := smallscheme.New(t)
+	room := s.Room(s.Member("Nora Field"), titled("Room, GU2"))
 	for _, button := range []string{"Pause listing", "Stop offering room"} {
-		f := busy()
-		f.detail.StateNow, f.detail.Title, f.detail.HostName = marketplace.RoomLive, "Room, GU2", "Nora Field"
-		f.detail.Busy = nil // or it asks about the guests first
-		d := start(t, f, single)
+		d := open(s, s.Founder, pageOf(room))
 		uitest.Press(t, d, button)
+		expect.Len(t, d.Toasts, 1, d.Failed)
 		expect.Contains(t, d.Toasts[0], "“Nora Field’s room, GU2”")
 	}
 }
 
-// answeredFor is a host whose lead chose to answer for them.
-type answeredFor struct{ withContact }
-
-func (answeredFor) Contact(context.Context, marketplace.ID) (marketplace.ContactDetails, error) {
-	return marketplace.ContactDetails{Person: marketplace.ID{9}, LeadsAnswer: true}, nil
-}
-
 func TestAHostIsAskedAboutAChoiceThatWasMadeForThem(t *testing.T) {
-	host, f := uitest.New(t), busy()
-	host.Person.Roles = marketplace.RoleHost
-	f.rooms = f.rooms[:1]
-	f.rooms[0].Host = host.Person.Person
-	host.Put(myrooms.New(host, answeredFor{withContact{f}}, all))
-	uitest.Wants(t, host.Page(), "They will be able to see your address", "No, I will answer in Settle")
+	s := smallscheme.New(t)
+	nora := s.Member("Nora Field")
+	s.Do(s.Founder, m.SetContact{Person: nora, LeadsAnswer: m.SwitchOn})
+	host := s.Invite(s.Founder, m.InvitePerson{Person: nora})
+	s.Room(nora)
+	uitest.Wants(t, open(s, host, all).Page(), "They will be able to see your address", "No, I will answer in Settle")
 }

@@ -1,10 +1,10 @@
 package myrooms_test
 
 import (
+	"cmp"
+	"context"
 	"fmt"
-	"strings"
 	"testing"
-	"time"
 
 	"fyne.io/fyne/v2"
 
@@ -14,268 +14,244 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/internal/test/smallscheme"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/sqlite"
 )
 
-var (
-	all    = ui.To(ui.PageMyRooms)
-	single = ui.ToID(ui.PageMyRooms, marketplace.ID{7})
-	taxes  = ui.To(ui.PageMyRooms).Set("view", "tax")
-)
+func TestALeadSeesRoomsAndWhatTheyLack(t *testing.T) {
+	s := smallscheme.New(t)
+	nora := s.Member("Nora Field")
+	lapsed := s.Room(nora, titled("Box room"), costing(80_00))
+	s.Now = s.Now.AddDate(0, 7, 0)
+	booked := s.Room(s.Member("Tom Hale"), titled("Quiet room"), costing(100_00))
+	s.Book(booked, s.Guest("Amara", 16), 16)
+	dear := s.Room(nora, titled("Attic with a view"))
+	s.Room(nora, titled("Garden room"), func(c *m.ListRoom) { c.Week, c.Live = 0, false })
+	s.LowerCap()
 
-func start(t *testing.T, f *fake, r ui.Route) *uitest.Desk {
-	t.Helper()
-	d := uitest.New(t)
-	d.SayYes = true
-	d.Put(myrooms.New(d, f, r))
-	return d
-}
-
-func TestAHostSeesRoomsAndWhatTheyLack(t *testing.T) {
-	d := start(t, busy(), all)
-	uitest.Wants(t, d.Page(), "£110.00 a week", "GU1, Guildford", "The next booking starts on 7 December 2026.", "Over the cap",
-		"The rent cap is now £117.71 a week.", "until it is confirmed as available", "Rent not set")
+	d := open(s, s.Founder, all)
+	uitest.Wants(t, cardWith(d, "Quiet room"), "£100.00 a week", "GU2, Guildford", "The next booking starts on 21 August 2027.")
+	uitest.Wants(t, cardWith(d, "Attic with a view"), "Over the cap", "The rent cap is now £104.63 a week.")
+	uitest.Wants(t, cardWith(d, "Box room"), "until it is confirmed as available")
+	uitest.Wants(t, cardWith(d, "Garden room"), "Rent not set")
 	uitest.Press(t, d, "Change rent")
-	if want := ui.ToID(ui.PageListRoom, marketplace.ID{8}).Set("step", "price"); d.Routes[0] != want {
-		t.Errorf("went to %v", d.Routes)
-	}
+	uitest.Button(cardWith(d, "Quiet room"), "View room and calendar").Tapped(nil)
+	expect.Equal(t, d.Routes, []ui.Route{ui.ToID(ui.PageListRoom, dear).Set("step", "price"), pageOf(booked)})
 	uitest.Press(t, d, "Confirm it is available")
-	expect.Equal[any](t, d.Done[0], marketplace.ReconfirmRoom{Room: marketplace.ID{9}})
-	uitest.Press(t, d, "View room and calendar")
-	if d.Routes[1] != single {
-		t.Errorf("went to %v", d.Routes)
-	}
+	expect.Equal(t, s.Listing(lapsed).StateNow, m.RoomLive)
 }
 
 // A route without a step opens every step that lacks an answer. An emailed offer also lacks its address.
 func TestCompletingAListingIsNotLimitedToSafetyChecks(t *testing.T) {
-	room := marketplace.RoomRow{Room: marketplace.ID{100}, Title: "Room", Outcode: "GU1", State: marketplace.RoomLive, Pending: true}
-	d := start(t, &fake{rooms: []marketplace.RoomRow{room}}, all)
+	s := smallscheme.New(t)
+	room := importRoom(s, "Loft", "GU2", m.ImportRoom{})
+	d := open(s, s.Founder, all)
 	uitest.Press(t, d, "Complete listing")
-	expect.Equal(t, d.Routes[0], ui.ToID(ui.PageListRoom, room.Room))
+	expect.Equal(t, d.Routes, []ui.Route{ui.ToID(ui.PageListRoom, room)})
 }
 
 func TestARequestOpensTheDialogsOfItsBooking(t *testing.T) {
-	for name, r := range map[string]ui.Route{"among all rooms": all, "in its room": single} {
-		t.Run(name, func(t *testing.T) {
-			d := start(t, busy(), r)
-			uitest.Wants(t, d.Page(), "Amara Osei would like to stay", "Dates\n7 December to 4 January", "Total\n£440\nfor 28 nights", "Who pays", "Ashford and St Peter’s", "Answer by")
-			uitest.Press(t, d, "Accept")
-			uitest.Press(t, d, "Decline")
-			page := ui.ToID(ui.PageBooking, marketplace.ID{50})
-			expect.Equal(t, d.Routes, []ui.Route{page.Set("do", "accept"), page.Set("do", "decline")})
-		})
+	h := newHosted(t)
+	otherTrust := h.As(h.Join("Tom Price", "RTP", m.RoleLead))
+	page := ui.ToID(ui.PageBooking, otherTrust.Request(h.room, otherTrust.Guest("Amara", 27), 27))
+	for _, r := range []ui.Route{all, pageOf(h.room)} {
+		d := h.open(r)
+		uitest.Wants(t, d.Page(), "Amara Example would like to stay", "Dates\n1 February to 1 March", "Total\n£440\nfor 28 nights", "Who pays", "Surrey and Sussex", "Answer by")
+		uitest.Press(t, d, "Accept")
+		uitest.Press(t, d, "Decline")
+		expect.Equal(t, d.Routes, []ui.Route{page.Set("do", "accept"), page.Set("do", "decline")})
 	}
 }
 
 func TestRequestsOfTheOtherSideAreNotAnsweredHere(t *testing.T) {
-	f := busy()
-	f.bookings[0].Side = marketplace.SideGuest
-	uitest.Lacks(t, start(t, f, all).Page(), "would like to stay")
+	h := newHosted(t)
+	h.Room(h.Founder.Person, titled("The lead’s own room"))
+	h.Request(h.room, h.Guest("Amara", 16), 16)
+	page := open(h.Scheme, h.Founder, all).Page()
+	uitest.Wants(t, page, "The lead’s own room")
+	uitest.Lacks(t, page, "would like to stay")
 }
 
 func TestARoomOfTheOrganisationIsClaimed(t *testing.T) {
-	d := start(t, busy(), all)
+	h := newHosted(t)
+	importRoom(h.Scheme, "Double room, Stoughton", "GU2", m.ImportRoom{})
+	mine := importRoom(h.Scheme, "Single room, Godalming", "GU7", m.ImportRoom{})
+	importRoom(h.Scheme, "Somebody else’s", "GU7", m.ImportRoom{Owner: h.Member("Tom Hale")})
+	d := h.open(all)
 	uitest.Wants(t, uitest.Unfold(d.Page()), "Is a room missing?", "Double room, Stoughton")
 	uitest.Lacks(t, d.Page(), "Somebody else’s")
-	search := uitest.Find(d.Window().Content(), func(f *xwidget.TextField) bool { return strings.HasPrefix(f.Placeholder, "Title or postcode") })
-	search.OnChanged("GU7")
+	first[*xwidget.TextField](d.Page()).OnChanged("GU7")
 	uitest.Lacks(t, d.Page(), "Double room, Stoughton")
 	uitest.Press(t, d, "Claim this room")
-	expect.Len(t, d.Done, 1)
-	expect.Equal[any](t, d.Done[0], marketplace.ClaimRoom{Room: marketplace.ID{21}})
-	expect.Equal(t, d.Routes[0], ui.ToID(ui.PageListRoom, marketplace.ID{21}))
+	expect.Equal(t, h.Listing(mine).Facts.Host, h.host.Person)
+	expect.Equal(t, d.Routes, []ui.Route{ui.ToID(ui.PageListRoom, mine)})
 }
 
 func TestManyRoomsAreOneSearchableTableWithTrueCounts(t *testing.T) {
-	f := busy()
-	for n := range byte(30) {
-		f.rooms = append(f.rooms, marketplace.RoomRow{
-			Room: marketplace.ID{100 + n}, Title: "Room", Outcode: "GU1", Ref: fmt.Sprintf("R%04d", n), Pending: true,
-			Lacks: marketplace.RoomLacks{Address: n < 12, SafetyDates: true},
-		})
+	s := smallscheme.New(t)
+	s.Room(s.Member("Nora Field"))
+	var imported []m.ID
+	for n := range 7 {
+		row := m.ImportRoom{Reference: fmt.Sprintf("R%04d", n)}
+		if n >= 3 {
+			row.Address = fmt.Sprintf("%d Invented Lane", n)
+		}
+		imported = append(imported, importRoom(s, fmt.Sprintf("Loft%d", n), "GU2", row))
 	}
-	d := start(t, f, all)
-	uitest.Wants(t, d.Page(), "You manage 34 rooms", "Incomplete 30", "No address 12", "Over the cap 1")
-	grid := uitest.Find(d.Window().Content(), func(*xwidget.Grid) bool { return true })
-	expect.Equal(t, grid.Len(), 34)
-	search := uitest.Find(d.Window().Content(), func(f *xwidget.TextField) bool { return strings.HasPrefix(f.Placeholder, "Reference") })
-	search.SetText("R0007")
-	search.OnChanged("R0007")
+	s.LowerCap()
+
+	d := open(s, s.Founder, all)
+	uitest.Wants(t, d.Page(), "You manage 8 rooms", "Incomplete 7", "No address 3", "Over the cap 1")
+	grid, search := first[*xwidget.Grid](d.Page()), first[*xwidget.TextField](d.Page())
+	expect.Equal(t, grid.Len(), 8)
+	search.SetText("R0002")
+	search.OnChanged("R0002")
 	expect.Equal(t, grid.Len(), 1)
 	expect.Equal(t, grid.Cells(0)[4].Text, "Address, safety dates")
 	grid.OnActivated(0)
-	expect.Equal(t, d.Routes[0], ui.ToID(ui.PageMyRooms, marketplace.ID{107}))
+	expect.Equal(t, d.Routes, []ui.Route{pageOf(imported[2])})
 }
 
 func TestAStoppedRoomIsNotCalledAvailable(t *testing.T) {
-	room := marketplace.RoomRow{
-		Room: marketplace.ID{100}, Title: "Room", State: marketplace.RoomLive, Pending: true, Clearance: marketplace.Clearance{Stopped: true},
-	}
-	d := start(t, &fake{rooms: []marketplace.RoomRow{room}}, all)
-	uitest.Wants(t, d.Page(), marketplace.NotAvailable)
-	uitest.Lacks(t, d.Page(), "can request")
+	s := smallscheme.New(t)
+	room := importRoom(s, "Loft", "GU2", m.ImportRoom{Owner: s.Member("Nora Field")})
+	uitest.Wants(t, open(s, s.Founder, all).Page(), "can request")
+	s.Do(s.Founder, safety.StopPlacements{Subject: room})
+	page := open(s, s.Founder, all).Page()
+	uitest.Wants(t, page, m.NotAvailable)
+	uitest.Lacks(t, page, "can request")
 }
 
 func TestNothingYetSaysWhatToDoFirst(t *testing.T) {
-	d := start(t, &fake{}, all)
-	uitest.Wants(t, d.Page(), "You do not manage any rooms yet")
+	s := smallscheme.New(t)
+	uitest.Wants(t, open(s, s.Founder, all).Page(), "You do not manage any rooms yet")
 
-	d.Person.Roles = marketplace.RoleHost
-	d.Put(myrooms.New(d, &fake{}, all))
+	host := s.Join("Siân Rees", "RA2", m.RoleHost)
+	d := open(s, host, all)
 	uitest.Wants(t, d.Page(), "You have not offered a room yet")
 	uitest.Press(t, d, "Offer a room")
-	if d.Routes[0] != ui.To(ui.PageListRoom) {
-		t.Errorf("went to %v", d.Routes)
-	}
-	uitest.Wants(t, start(t, &fake{}, taxes).Page(), "No income yet")
+	expect.Equal(t, d.Routes, []ui.Route{ui.To(ui.PageListRoom)})
+	uitest.Wants(t, open(s, host, taxes).Page(), "No income yet")
+	uitest.Shot(t, d, "myrooms-none", beside{myrooms.New(d, host.Store, all)})
+}
+
+// damaged cannot read rooms or income while it has an error.
+type damaged struct {
+	*sqlite.Store
+	err error
+}
+
+func (s *damaged) Rooms(ctx context.Context, f m.RoomFilter) ([]m.RoomRow, error) {
+	rooms, err := s.Store.Rooms(ctx, f)
+	return rooms, cmp.Or(s.err, err)
+}
+
+func (s *damaged) HostYears(ctx context.Context, person m.ID) ([]m.HostYear, error) {
+	years, err := s.Store.HostYears(ctx, person)
+	return years, cmp.Or(s.err, err)
 }
 
 func TestAFailureHasAWayOn(t *testing.T) {
-	for _, r := range []ui.Route{all, single, taxes} {
-		f := busy()
-		f.err = marketplace.Errorf(marketplace.Damaged, "The database is damaged.")
-		d := start(t, f, r)
+	h := newHosted(t)
+	for _, r := range []ui.Route{all, pageOf(h.room), taxes} {
+		d, store := h.Desk(h.host), &damaged{h.host.Store, m.Errorf(m.Damaged, "The database is damaged.")}
+		d.Put(myrooms.New(d, store, r))
 		uitest.Wants(t, d.Page(), "The database is damaged.")
-		f.err = nil
+		store.err = nil
 		uitest.Press(t, d, "Try again")
 		uitest.Lacks(t, d.Page(), "The database is damaged.")
 	}
 }
 
-func calendarOf(d *uitest.Desk) *xwidget.OccupancyCalendar {
-	return uitest.Find(d.Window().Content(), func(*xwidget.OccupancyCalendar) bool { return true })
-}
-
-func TestNightsAreBlockedAndOpened(t *testing.T) {
-	for _, tc := range []struct {
-		name     string
-		from, to marketplace.Date
-		press    string
-		want     marketplace.Range
-		open     bool
-		not      string
-	}{
-		{"free nights", on(11, 27), on(11, 30), "Block these nights", marketplace.Range{From: on(11, 27), To: on(11, 30)}, false, "Unblock these nights"},
-		{"blocked nights", on(12, 1), on(12, 4), "Unblock these nights", marketplace.Range{From: on(12, 1), To: on(12, 4)}, true, "Block these nights"},
-	} {
-		t.Run(tc.name, func(t *testing.T) {
-			d := start(t, busy(), single)
-			uitest.Lacks(t, d.Page(), "Block these nights", "Unblock these nights")
-			c := calendarOf(d)
-			c.SetRange(tc.from.Time(), tc.to.Time())
-			c.OnRange(tc.from.Time(), tc.to.Time())
-			uitest.Lacks(t, d.Page(), tc.not)
-			uitest.Press(t, d, tc.press)
-			var got []marketplace.Range
-			if tc.open {
-				got = d.Done[0].(marketplace.OpenDates).Ranges
-			} else {
-				got = d.Done[0].(marketplace.BlockDates).Ranges
-			}
-			expect.Len(t, got, 1)
-			expect.Equal(t, got[0], tc.want)
-			expect.Len(t, d.Toasts, 1)
-			expect.Equal(t, c.From.IsZero(), true)
-		})
-	}
-}
-
-func TestNightsOfAGuestOfferNothing(t *testing.T) {
-	d := start(t, busy(), single)
-	calendarOf(d).OnRange(on(11, 20).Time(), on(11, 24).Time())
-	uitest.Wants(t, d.Page(), "All of these nights are already booked or requested.")
-	uitest.Lacks(t, d.Page(), "Block these nights")
-}
-
 func TestAChoiceOutlivesAReload(t *testing.T) {
-	f := busy()
-	d := uitest.New(t)
-	s := myrooms.New(d, f, single)
-	d.Put(s)
-	calendarOf(d).OnRange(on(11, 27).Time(), on(11, 30).Time())
-	week := uitest.Find(d.Window().Content(), func(*xwidget.MoneyField) bool { return true })
-	week.SetText("115")
-	f.detail.Phone = "01632 960001"
-	s.(ui.Reloader).Reload(marketplace.Change{})
-	uitest.Wants(t, d.Page(), "Block these nights")
-	if week.Text() != "115" || s.(ui.Leaver).Leave() == "" {
-		t.Errorf("the price reads %q", week.Text())
-	}
+	h := newHosted(t)
+	d := h.Desk(h.host)
+	screen := myrooms.New(d, h.host.Store, pageOf(h.room))
+	d.Put(screen)
+	selectNights(d, m.Range{From: on(1, 11), To: on(1, 14)})
+	first[*xwidget.MoneyField](d.Page()).SetText("115")
+	h.Request(h.room, h.Guest("Amara", 16), 16)
+	screen.(ui.Reloader).Reload(m.Change{})
+	uitest.Wants(t, d.Page(), "Amara Example would like to stay", "Block these nights")
+	expect.Equal(t, first[*xwidget.MoneyField](d.Page()).Text(), "115")
+	expect.Equal(t, screen.(ui.Leaver).Leave(), "You have not saved the new rent.")
 }
 
 func TestThePriceIsSetUnderTheCap(t *testing.T) {
-	d := start(t, busy(), single)
+	h := newHosted(t)
+	d := h.open(pageOf(h.room))
+	week := first[*xwidget.MoneyField](d.Page())
+	week.SetText("120")
+	week.OnChanged("120")
+	uitest.Press(t, d, "Save rent")
+	expect.Contains(t, fieldIn(d.Page(), "Weekly rent").Error, "£120.00 a week is over the rent cap for Guildford.")
+	expect.Equal(t, h.Listing(h.room).Week, 110_00)
+
 	uitest.Press(t, d, "Set rent to the cap (£117.71)")
 	uitest.Press(t, d, "Save rent")
-	expect.Len(t, d.Done, 1)
-	expect.Equal[any](t, d.Done[0], marketplace.PriceRoom{Room: marketplace.ID{7}, Week: 117_71})
-	d = start(t, busy(), single)
-	d.Do = func(marketplace.Command) (marketplace.Receipt, error) {
-		return marketplace.Receipt{}, marketplace.Errorf(marketplace.OverCap, "£120.00 a week is over the cap for Guildford.").On("rent")
-	}
-	uitest.Find(d.Window().Content(), func(*xwidget.MoneyField) bool { return true }).SetText("120")
-	uitest.Press(t, d, "Set rent to the cap (£117.71)")
-	uitest.Find(d.Window().Content(), func(*xwidget.MoneyField) bool { return true }).SetText("120")
-	uitest.Press(t, d, "Save rent")
-	if f := uitest.Find(d.Window().Content(), func(f *xwidget.Field) bool { return f.Label == "Weekly rent" }); !strings.Contains(f.Error, "over the cap") {
-		t.Errorf("the field says %q", f.Error)
-	}
+	expect.Equal(t, h.Listing(h.room).Week, 117_71)
 }
 
 func TestAListingIsMoved(t *testing.T) {
-	for _, tc := range []struct {
-		state marketplace.RoomState
+	h := newHosted(t)
+	h.Now = h.Now.AddDate(0, 7, 0)
+	expect.Equal(t, h.Listing(h.room).StateNow, m.RoomLapsed)
+	for _, step := range []struct {
 		press string
-		want  marketplace.Command
+		want  m.RoomState
 	}{
-		{marketplace.RoomLive, "Pause listing", marketplace.MoveRoom{Room: marketplace.ID{7}, To: marketplace.RoomPaused}},
-		{marketplace.RoomPaused, "Publish listing", marketplace.MoveRoom{Room: marketplace.ID{7}, To: marketplace.RoomLive}},
-		{marketplace.RoomLapsed, "Confirm it is available", marketplace.ReconfirmRoom{Room: marketplace.ID{7}}},
-		{marketplace.RoomLive, "Stop offering room", marketplace.MoveRoom{Room: marketplace.ID{7}, To: marketplace.RoomRetired}},
-		{marketplace.RoomRetired, "Offer room again", marketplace.MoveRoom{Room: marketplace.ID{7}, To: marketplace.RoomLive}},
+		{"Confirm it is available", m.RoomLive},
+		{"Pause listing", m.RoomPaused},
+		{"Publish listing", m.RoomLive},
+		{"Stop offering room", m.RoomRetired},
+		{"Offer room again", m.RoomLive},
 	} {
-		t.Run(tc.press, func(t *testing.T) {
-			f := busy()
-			f.detail.StateNow, f.detail.Busy = tc.state, nil
-			d := start(t, f, single)
-			uitest.Press(t, d, tc.press)
-			expect.Len(t, d.Done, 1)
-			expect.Equal(t, d.Done[0], tc.want)
-		})
+		uitest.Press(t, h.open(pageOf(h.room)), step.press)
+		expect.Equal(t, h.Listing(h.room).StateNow, step.want, step.press)
 	}
 }
 
 func TestSomebodyElsesRoomIsNotChangedHere(t *testing.T) {
-	f := busy()
-	f.detail.Mine = false
-	uitest.Wants(t, start(t, f, single).Page(), "This is someone else’s room")
+	h := newHosted(t)
+	uitest.Wants(t, open(h.Scheme, h.Founder, pageOf(h.room)).Page(), "This is someone else’s room")
+}
+
+// newLongStay has £210 in the tax year 2026-27. In the next, the limit is halved and a stay of £4,200 has earned £2,520.
+func newLongStay(t *testing.T) (h hosted, booking m.ID) {
+	t.Helper()
+	h = newHosted(t, costing(105_00))
+	short := h.book(m.Range{From: on(1, 6), To: on(1, 20)}, h.Guest("Ravi", 1))
+	h.goTo(on(1, 20))
+	h.Do(h.host, m.MarkArrived{Booking: short, On: on(1, 6)})
+	h.Do(h.host, m.MarkLeft{Booking: short})
+	start := on(4, 6)
+	booking = h.book(m.Range{From: start, To: start + 280}, h.Guest("Jaya", int(start-h.Today())))
+	h.goTo(start)
+	h.Do(h.host, m.MarkArrived{Booking: booking, On: start})
+	h.Do(h.host, m.ShareHome{Home: h.Listing(h.room).Facts.Home, Shared: true})
+	h.goTo(start + 168)
+	return h, booking
 }
 
 func TestTheTaxYearSaysWhenTheLimitIsPassed(t *testing.T) {
-	d := start(t, busy(), taxes)
-	uitest.Wants(t, d.Page(), "Earned so far £2,640.00", "Expected for the year £4,180.00", "Over the limit £430.00", "Based on current bookings, you will go over your limit of £3,750.00 on 12 February 2027.",
-		"HS223", "This is not tax advice.", "somebody else also has income", "You pay tax on your whole profit", "tell HMRC by 31 January 2029", "council tax", "Capital Gains Tax")
-	grid := uitest.Find(d.Window().Content(), func(*xwidget.Grid) bool { return true })
-	grid.OnActivated(1)
-	if d.Routes[0] != ui.ToID(ui.PageBooking, marketplace.ID{52}) {
-		t.Errorf("went to %v", d.Routes)
-	}
-	year := uitest.Find(d.Window().Content(), func(*xwidget.Select) bool { return true })
-	year.SetValue("2025-26")
-	year.OnChanged(xwidget.Option{Value: "2025-26"})
-	uitest.Wants(t, d.Page(), "Earned so far £210.00", "Tax-free amount left £7,290.00", "you will stay within your limit")
-	if d.Noted[0].Get("year") != "2025-26" {
-		t.Errorf("noted %v", d.Noted)
-	}
-}
+	h, booking := newLongStay(t)
+	d := h.open(taxes)
+	uitest.Wants(t, d.Page(), "Earned so far £2,520.00", "Expected for the year £4,200.00", "Over the limit £450.00",
+		"Based on current bookings, you will go over your limit of £3,750.00 on 12 December 2027.",
+		"HS223", "This is not tax advice.", "somebody else also has income", "You pay tax on your whole profit", "tell HMRC by 31 January 2030", "council tax", "Capital Gains Tax")
+	first[*xwidget.Grid](d.Page()).OnActivated(0)
+	expect.Equal(t, d.Routes, []ui.Route{ui.ToID(ui.PageBooking, booking)})
 
-func TestAPassedLimitIsSaidSo(t *testing.T) {
-	f := busy()
-	d := uitest.New(t)
-	d.Time = time.Date(2027, 3, 1, 9, 0, 0, 0, time.UTC)
-	d.Put(myrooms.New(d, f, taxes))
-	uitest.Wants(t, d.Page(), "You went over your limit of £3,750.00 on 12 February 2027.")
+	year := first[*xwidget.Select](d.Page())
+	year.SetValue("2026-27")
+	year.OnChanged(xwidget.Option{Value: "2026-27"})
+	uitest.Wants(t, d.Page(), "Earned so far £210.00", "Tax-free amount left £7,290.00", "you will stay within your limit")
+	expect.Equal(t, d.Noted, []ui.Route{taxes.Set("year", "2026-27")})
+
+	h.goTo(on(12, 20))
+	uitest.Wants(t, h.open(taxes).Page(), "You went over your limit of £3,750.00 on 12 December 2027.")
 }
 
 // beside is a screen as it stands in the window, right of the navigation.
@@ -286,10 +262,12 @@ func (b beside) Content() fyne.CanvasObject {
 }
 
 func TestPictures(t *testing.T) {
-	for name, r := range map[string]ui.Route{"myrooms": all, "myroom": single, "mytax": taxes} {
-		d := uitest.New(t)
-		uitest.Shot(t, d, name, beside{myrooms.New(d, busy(), r)})
+	h, _ := newLongStay(t)
+	h.Do(h.host, m.ReconfirmRoom{Room: h.room})
+	h.Photo(h.room, 1, "")
+	h.Request(h.Room(h.host.Person, titled("Attic with a view")), h.Guest("Amara", 16), 16)
+	for name, r := range map[string]ui.Route{"myrooms": all, "myroom": pageOf(h.room), "mytax": taxes} {
+		d := h.Desk(h.host)
+		uitest.Shot(t, d, name, beside{myrooms.New(d, h.host.Store, r)})
 	}
-	d := uitest.New(t)
-	uitest.Shot(t, d, "myrooms-none", beside{myrooms.New(d, &fake{}, all)})
 }

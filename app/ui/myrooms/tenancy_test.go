@@ -4,14 +4,16 @@ import (
 	"testing"
 
 	"settle.example/settle/app/ui/uitest"
-	"settle.example/settle/marketplace"
+	m "settle.example/settle/marketplace"
 )
 
 func TestARequestWarnsOfAProbableTenancy(t *testing.T) {
 	const warning = "get advice before the booking is confirmed"
-	f := kept()
-	uitest.Lacks(t, start(t, f, all).Page(), warning)
-	f.detail.Declarations = []marketplace.Declaration{{Premises: marketplace.Annexe}}
-	uitest.Wants(t, start(t, f, all).Page(), warning)
-	uitest.Wants(t, start(t, f, single).Page(), warning)
+	h := newHosted(t)
+	h.Request(h.room, h.Guest("Amara", 16), 16)
+	uitest.Lacks(t, h.open(all).Page(), warning)
+
+	h.Do(h.host, m.ChangeRoom{Room: h.room, Facts: h.Listing(h.room).Facts, Declared: &m.Declaration{Premises: m.Annexe}})
+	uitest.Wants(t, h.open(all).Page(), warning)
+	uitest.Wants(t, h.open(pageOf(h.room)).Page(), warning)
 }

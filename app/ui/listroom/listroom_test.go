@@ -3,7 +3,6 @@ package listroom_test
 import (
 	"bytes"
 	"context"
-	"crypto/sha256"
 	"image"
 	"image/png"
 	"os"
@@ -19,61 +18,11 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/internal/test/smallscheme"
+	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/sqlite"
 )
-
-// fake is what the page reads, and the photos that it stored.
-type fake struct {
-	homes    []marketplace.HomeRow
-	policies []marketplace.CapPolicy
-	room     marketplace.RoomDetail
-	err      error
-	stored   [][]byte
-}
-
-func (f *fake) Homes(context.Context) ([]marketplace.HomeRow, error) { return f.homes, f.err }
-
-func (f *fake) CapPolicies(context.Context) ([]marketplace.CapPolicy, error) {
-	return f.policies, f.err
-}
-
-func (f *fake) Organisations(context.Context) ([]marketplace.OrgRow, error) {
-	return []marketplace.OrgRow{
-		{Org: marketplace.Org{Code: "RA2"}, NameText: "Royal Surrey NHS Foundation Trust"}, {Org: marketplace.Org{Code: "UNIS"}, NameText: "University of Surrey"},
-	}, f.err
-}
-
-func (f *fake) RoomDetail(context.Context, marketplace.ID) (marketplace.RoomDetail, error) {
-	return f.room, f.err
-}
-
-func (f *fake) Photo(context.Context, marketplace.BlobID) ([]byte, error) {
-	return nil, marketplace.Errorf(marketplace.NotFound, "This photo is not here.")
-}
-
-func (f *fake) PutPhoto(_ context.Context, jpeg []byte) (marketplace.BlobID, error) {
-	f.stored = append(f.stored, jpeg)
-	return marketplace.BlobID(sha256.Sum256(jpeg)), nil
-}
-
-// market is a fake with the cap of Surrey's areas in force.
-func market() *fake {
-	areas := map[string]marketplace.CapArea{}
-	for _, a := range markettest.Areas() {
-		areas[a.Area] = a
-	}
-	return &fake{policies: []marketplace.CapPolicy{{
-		Cap: marketplace.Cap{Percent: 90, From: marketplace.NewDate(2026, 4, 1), Areas: areas}, Source: "LHA rates and list of rents, Valuation Office Agency", Now: true,
-	}}}
-}
-
-// host is a desk of somebody who is a host and nothing else.
-func host(t *testing.T) *uitest.Desk {
-	d := uitest.New(t)
-	d.Person.Roles = marketplace.RoleHost
-	return d
-}
 
 func field(t *testing.T, d *uitest.Desk, label string) *xwidget.Field {
 	t.Helper()
@@ -125,13 +74,6 @@ func write(t *testing.T, d *uitest.Desk, label, text string) {
 	x.OnChanged(text)
 }
 
-func start(t *testing.T, d *uitest.Desk, f *fake, r ui.Route) ui.Screen {
-	t.Helper()
-	s := listroom.New(d, f, r)
-	d.Put(s)
-	return s
-}
-
 func fillOffer(t *testing.T, d *uitest.Desk) {
 	t.Helper()
 	fill(t, d, "Address", "4 Invented Lane")
@@ -155,30 +97,31 @@ func fillSafety(t *testing.T, d *uitest.Desk) {
 func unfold(d *uitest.Desk) { uitest.Unfold(d.Page()) }
 
 func TestOptionalDetailsAreSavedWithTheOffer(t *testing.T) {
-	d, data := liveHost(t)
+	host := newHost(t)
+	d := host.newForm()
 	var b bytes.Buffer
 	expect.NoError(t, png.Encode(&b, image.NewRGBA(image.Rect(0, 0, 200, 100))))
 	d.Pick = filepath.Join(t.TempDir(), "bedroom.png")
 	expect.NoError(t, os.WriteFile(d.Pick, b.Bytes(), 0o600))
-	d.Put(listroom.New(d, data, ui.To(ui.PageListRoom)))
 	unfold(d)
 	fill(t, d, "Features", "lock,wifi")
-	fill(t, d, "Room available from", "7 December 2026")
+	fill(t, d, "Room available from", "7 February 2027")
 	uitest.Find(d.Page(), func(c *xwidget.CheckBox) bool { return c.Label == "Rent includes bills" }).Tapped(nil)
 	byItself(t, d)
 	uitest.Press(t, d, "Add a photo")
-	room := data.w.Room(sendOffer(t, d))
-	expect.Equal(t, room.Facts.Features, marketplace.Lock|marketplace.Wifi)
-	expect.Equal(t, room.Facts.Included, marketplace.IncludesBills)
-	expect.Equal(t, room.Blocks[0].To, marketplace.NewDate(2026, 12, 7))
+	room := host.saved(sendOffer(t, d))
+	expect.Equal(t, room.Facts.Features, m.Lock|m.Wifi)
+	expect.Equal(t, room.Facts.Included, m.IncludesBills)
+	expect.Equal(t, room.Blocks[0].To, m.NewDate(2027, 2, 7))
 	expect.Equal(t, room.Instant.On, true)
 	expect.Len(t, room.Photos, 1)
-	expect.Len(t, data.stored, 1)
+	photo, err := host.at.Photo(t.Context(), room.Photos[0].Blob)
+	expect.NoError(t, err)
+	expect.Len(t, photo, room.Photos[0].Size)
 }
 
 func TestWhatIsMissingIsSaidAtItsField(t *testing.T) {
-	d := host(t)
-	start(t, d, market(), ui.To(ui.PageListRoom))
+	d := newHost(t).newForm()
 	fill(t, d, "Postcode", "ZZ99")
 	fill(t, d, "Adults", "2")
 	field(t, d, "Adults").Control.FocusTarget().TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
@@ -187,9 +130,9 @@ func TestWhatIsMissingIsSaidAtItsField(t *testing.T) {
 }
 
 func TestASecondRoomNeedsNoAddress(t *testing.T) {
-	d, f := host(t), withRoom()
-	f.homes[0].Outcode, f.homes[0].Area = "GU2", "Guildford"
-	start(t, d, f, ui.To(ui.PageListRoom))
+	host := newHost(t)
+	host.quietRoom(m.Wifi)
+	d := host.newForm()
 	uitest.Wants(t, d.Page(), "Up to £117.71")
 	uitest.Lacks(t, d.Page(), "House number")
 	fill(t, d, "Where is the room", "new")
@@ -198,41 +141,16 @@ func TestASecondRoomNeedsNoAddress(t *testing.T) {
 }
 
 func TestACorrectedPostcodeReplacesTheOneInTheAddress(t *testing.T) {
-	d, f := host(t), withRoom()
-	f.homes[0].Address = "4 Invented Lane, GU2 7XX"
-	start(t, d, f, ui.ToID(ui.PageListRoom, f.room.ID).Set("step", "home"))
+	host := newHost(t)
+	room := host.quietRoom(m.Wifi)
+	d := host.edit(room, "home")
+	store := d.Do
+	d.Do = func(c m.Command) (m.Receipt, error) { // the shell asks whether the host has moved, and they have not
+		return store(m.SayIfMoved{Command: c, IfUnsure: true})
+	}
 	fill(t, d, "Postcode", "GU2 7XY")
 	uitest.Press(t, d, "Save changes")
-	expect.Equal(t, d.Done[0].(marketplace.ChangeHome).Address, "4 Invented Lane, GU2 7XY")
-}
-
-// existing is an invented room of the desk's person.
-func existing() marketplace.RoomDetail {
-	blob := func(n byte) marketplace.Photo {
-		return marketplace.Photo{Blob: marketplace.BlobID{n}, Width: 800, Height: 600, Size: 1000}
-	}
-	return marketplace.RoomDetail{
-		Room: marketplace.Room{
-			ID: marketplace.ID{7}, Week: 110_00, State: marketplace.RoomLive, Photos: []marketplace.Photo{blob(1), blob(2), blob(3)},
-			Facts: marketplace.RoomFacts{
-				Home: marketplace.ID{9}, Host: marketplace.ID{1}, HostOrg: "RA2", Outcode: "GU2", Area: "Guildford", Cell: marketplace.Cell{Lat: 5124, Lon: -60},
-				Bed: marketplace.BedSingle, Bathroom: marketplace.BathroomShared, Shared: marketplace.SharedYes, Guards: marketplace.AllGuards,
-				Features: marketplace.Wifi, Household: marketplace.Household{Adults: 2, Languages: []string{"en"}},
-			},
-		},
-		StateNow: marketplace.RoomLive, Title: "Quiet room", Description: "Up the stairs.", CapWeek: 117_71, AvgWeek: 130_79, Mine: true, Phone: "01632 960001",
-		Address: "4 Invented Lane", Safety: map[marketplace.Field]string{
-			marketplace.FieldVouchedBy: "Ward manager", marketplace.FieldGasSafety: "2026-10-01", marketplace.FieldSmokeAlarm: "2026-10-01",
-			marketplace.FieldCOAlarm: "2026-10-01", marketplace.FieldElectrical: "2024-10-01",
-		},
-	}
-}
-
-func withRoom() *fake {
-	f := market()
-	f.room = existing()
-	f.homes = []marketplace.HomeRow{{Home: marketplace.ID{9}, Facts: marketplace.HomeAdded{Host: marketplace.ID{1}, Org: "RA2", LodgerLimit: 2, Allowance: marketplace.AllowanceShared}, Address: "4 Invented Lane", RoomCount: 1}}
-	return f
+	expect.Equal(t, host.saved(room).Address, "4 Invented Lane, GU2 7XY")
 }
 
 // byItself ticks that the room accepts requests by itself, or takes the tick away.
@@ -246,11 +164,10 @@ func byItself(t *testing.T, d *uitest.Desk) {
 }
 
 func TestWhatARoomAcceptsByItselfIsChanged(t *testing.T) {
-	f := withRoom()
-	f.room.Instant.RoomRules = marketplace.RoomRules{On: true, NoticeDays: 14}
-	to := ui.ToID(ui.PageListRoom, marketplace.ID{7}).Set("step", "rules")
-	d := host(t)
-	start(t, d, f, to)
+	host := newHost(t)
+	room := host.quietRoom(m.Wifi)
+	host.Do(host.at, m.SetInstantRules{Room: room, RoomRules: m.RoomRules{On: true, NoticeDays: 14}})
+	d := host.edit(room, "rules")
 	fill(t, d, "Shortest stay", "40")
 	fill(t, d, "Longest stay", "7")
 	uitest.Press(t, d, "Save changes")
@@ -259,20 +176,19 @@ func TestWhatARoomAcceptsByItselfIsChanged(t *testing.T) {
 	fill(t, d, "Shortest stay", "7")
 	fill(t, d, "Longest stay", "40")
 	uitest.Press(t, d, "Save changes")
-	want := marketplace.SetInstantRules{Room: marketplace.ID{7}, RoomRules: marketplace.RoomRules{On: true, NoticeDays: 14, MinNights: 7, MaxNights: 40}}
 	expect.Len(t, d.Done, 1)
-	expect.Equal[any](t, d.Done[0], want)
-	d = host(t)
-	start(t, d, f, to)
+	expect.Equal(t, host.saved(room).Instant.RoomRules, m.RoomRules{On: true, NoticeDays: 14, MinNights: 7, MaxNights: 40})
+
+	d = host.edit(room, "rules")
 	byItself(t, d)
 	uitest.Press(t, d, "Save changes")
 	expect.Len(t, d.Done, 1)
-	expect.Equal[any](t, d.Done[0], marketplace.SetInstantRules{Room: marketplace.ID{7}})
+	expect.Equal(t, host.saved(room).Instant.RoomRules, m.RoomRules{})
 }
 
 func TestNothingChangedIsNothingDone(t *testing.T) {
-	d := host(t)
-	s := start(t, d, withRoom(), ui.ToID(ui.PageListRoom, marketplace.ID{7}))
+	host := newHost(t)
+	d, s := host.open(ui.ToID(ui.PageListRoom, host.quietRoom(m.Wifi)))
 	if q := s.(ui.Leaver).Leave(); q != "" {
 		t.Errorf("an untouched form asks %q", q)
 	}
@@ -283,122 +199,118 @@ func TestNothingChangedIsNothingDone(t *testing.T) {
 }
 
 func TestAChangeSendsOnlyWhatChanged(t *testing.T) {
-	for _, tc := range []struct {
-		name  string
-		step  string
-		label string
-		value string
-		want  func(marketplace.Command) bool
-	}{
-		{"the price", "price", "Weekly rent", "100", func(c marketplace.Command) bool {
-			p, ok := c.(marketplace.PriceRoom)
-			return ok && p.Week == 100_00
-		}},
-		{"the title", "room", "Title", "Sunny room", func(c marketplace.Command) bool {
-			p, ok := c.(marketplace.ChangeRoom)
-			return ok && p.Words.Title == "Sunny room" && p.Words.Description == "Up the stairs." && p.Contact == nil && p.Safety == nil
-		}},
-		{"a date", "safety", "Last smoke alarm", "20 November 2026", func(c marketplace.Command) bool {
-			p, ok := c.(marketplace.ChangeRoom)
-			return ok && p.Contact == nil && p.Safety.SmokeAlarm == marketplace.NewDate(2026, 11, 20) && p.Safety.VouchedBy == "Ward manager"
-		}},
-		{"the lodger limit", "safety", "Maximum number", "3", func(c marketplace.Command) bool {
-			p, ok := c.(marketplace.ChangeHome)
-			return ok && p.LodgerLimit == 3 && p.Allowance == marketplace.AllowanceShared
-		}},
-	} {
-		t.Run(tc.name, func(t *testing.T) {
-			d := host(t)
-			s := start(t, d, withRoom(), ui.ToID(ui.PageListRoom, marketplace.ID{7}).Set("step", tc.step))
-			fill(t, d, tc.label, tc.value)
-			if s.(ui.Leaver).Leave() == "" {
-				t.Error("the change could be lost without a question")
-			}
-			uitest.Press(t, d, "Save changes")
-			expect.Len(t, d.Done, 1)
-			expect.Equal(t, tc.want(d.Done[0]), true)
-			expect.Len(t, d.Routes, 1)
-		})
+	host := newHost(t)
+	room := host.quietRoom(m.Wifi)
+	change := func(step, label, value string) m.Command {
+		t.Helper()
+		d, s := host.open(ui.ToID(ui.PageListRoom, room).Set("step", step))
+		fill(t, d, label, value)
+		expect.Equal(t, s.(ui.Leaver).Leave(), "You have not saved your answers about this room.", label)
+		uitest.Press(t, d, "Save changes")
+		expect.Len(t, d.Done, 1, label)
+		expect.Equal(t, d.Routes, []ui.Route{ui.ToID(ui.PageMyRooms, room)}, label)
+		return d.Done[0]
 	}
+	expect.Equal[m.Command](t, change("price", "Weekly rent", "100"), m.PriceRoom{Room: room, Week: 100_00})
+
+	title := change("room", "Title", "Sunny room").(m.ChangeRoom)
+	expect.Equal(t, title.Contact, nil)
+	expect.Equal(t, title.Safety, nil)
+	expect.Equal(t, change("safety", "Last smoke alarm", "20 November 2026").(m.ChangeRoom).Contact, nil)
+	change("safety", "Maximum number", "3")
+
+	saved, home := host.saved(room), host.homes()[0].Facts
+	expect.Equal(t, []any{saved.Week, saved.Title, saved.Description}, []any{m.Pence(100_00), "Sunny room", "Up the stairs."})
+	expect.Equal(t, saved.SafetyAnswers().SmokeAlarm, m.NewDate(2026, 11, 20))
+	expect.Equal(t, saved.SafetyAnswers().VouchedBy, "Ward manager")
+	expect.Equal(t, home.LodgerLimit, 3)
+	expect.Equal(t, home.Allowance, m.AllowanceShared)
+}
+
+// roomWithPhotos has 3 photos, the second without a caption.
+func (u member) roomWithPhotos() m.ID {
+	room := u.Room(u.at.Person)
+	for n, caption := range []string{"The bed", "", "The window"} {
+		u.Photo(room, byte(n), caption)
+	}
+	return room
+}
+
+func blobsOf(room *m.RoomDetail) (blobs []m.BlobID) {
+	for _, photo := range room.Photos {
+		blobs = append(blobs, photo.Blob)
+	}
+	return blobs
 }
 
 func TestPhotosAreReordered(t *testing.T) {
-	d := host(t)
-	start(t, d, withRoom(), ui.ToID(ui.PageListRoom, marketplace.ID{7}).Set("step", "photos"))
-	uitest.Find(d.Window().Content(), func(b *xwidget.Button) bool { return b.Hint == "Move photo 3 earlier in the list" }).Tapped(nil)
-	uitest.Find(d.Window().Content(), func(b *xwidget.Button) bool { return b.Hint == "Remove photo 1" }).Tapped(nil)
+	host := newHost(t)
+	room := host.roomWithPhotos()
+	was := blobsOf(host.saved(room))
+	d := host.edit(room, "photos")
+	uitest.Find(d.Page(), func(b *xwidget.Button) bool { return b.Hint == "Move photo 3 earlier in the list" }).Tapped(nil)
+	uitest.Find(d.Page(), func(b *xwidget.Button) bool { return b.Hint == "Remove photo 1" }).Tapped(nil)
 	uitest.Press(t, d, "Save changes")
-	expect.Len(t, d.Done, 2)
-	removed, added := d.Done[0].(marketplace.Batch), d.Done[1].(marketplace.Batch)
-	if len(removed.Commands) != 3 || len(added.Commands) != 2 || added.Commands[0] != (marketplace.AddPhoto{Room: marketplace.ID{7}, Photo: marketplace.BlobID{3}}) {
-		t.Errorf("removed %+v and added %+v", removed, added)
-	}
+	expect.Equal(t, blobsOf(host.saved(room)), []m.BlobID{was[2], was[1]})
+	expect.Equal(t, host.saved(room).Captions, []string{"The window", ""})
 }
 
 func TestACaptionIsWrittenOverWithoutAnotherPhoto(t *testing.T) {
-	d, f := host(t), withRoom()
-	f.room.Captions = []string{"The bed", "", "The window"}
-	start(t, d, f, ui.ToID(ui.PageListRoom, marketplace.ID{7}).Set("step", "photos"))
+	host := newHost(t)
+	room := host.roomWithPhotos()
+	was := blobsOf(host.saved(room))
+	d := host.edit(room, "photos")
 	write(t, d, "Caption for photo 2", "The desk")
 	uitest.Press(t, d, "Save changes")
-	expect.Len(t, d.Done, 2)
-	want := []marketplace.Command{
-		marketplace.AddPhoto{Room: marketplace.ID{7}, Photo: marketplace.BlobID{2}, Width: 800, Height: 600, Size: 1000, Caption: "The desk"},
-		marketplace.AddPhoto{Room: marketplace.ID{7}, Photo: marketplace.BlobID{3}}, // back as it was
-	}
-	expect.Equal(t, d.Done[1].(marketplace.Batch).Commands, want)
+	expect.Equal(t, blobsOf(host.saved(room)), was)
+	expect.Equal(t, host.saved(room).Captions, []string{"The bed", "The desk", "The window"})
 }
 
 func TestARefusalStandsAtItsField(t *testing.T) {
-	d := host(t)
-	d.Do = func(marketplace.Command) (marketplace.Receipt, error) {
-		return marketplace.Receipt{}, marketplace.Errorf(marketplace.OverCap, "The cap was lowered meanwhile.").On("rent")
-	}
-	start(t, d, withRoom(), ui.ToID(ui.PageListRoom, marketplace.ID{7}).Set("step", "room"))
-	fill(t, d, "Title", "Sunny room")
+	host := newHost(t)
+	room := host.quietRoom(m.Wifi)
+	d := host.edit(room, "price")
+	fill(t, d, "Weekly rent", "115")
+	host.LowerCap()
 	uitest.Press(t, d, "Save changes")
-	if f := field(t, d, "Weekly rent"); f.Error != "The cap was lowered meanwhile." {
-		t.Errorf("the field says %q", f.Error)
-	}
+	expect.Len(t, d.Done, 1)
+	expect.Contains(t, field(t, d, "Weekly rent").Error, "£115.00 a week is over the rent cap for Guildford. The cap is £104.63")
+	expect.Equal(t, host.saved(room).Week, 110_00)
+}
+
+// damaged cannot read homes.
+type damaged struct{ *sqlite.Store }
+
+func (damaged) Homes(context.Context) ([]m.HomeRow, error) {
+	return nil, m.Errorf(m.Damaged, "The database is damaged.")
 }
 
 func TestWhoCannotListIsTold(t *testing.T) {
-	for _, tc := range []struct {
-		name, want string
-		edit       func(*uitest.Desk, *fake) ui.Route
-	}{
-		{"no host", "You do not have the host role yet", func(d *uitest.Desk, _ *fake) ui.Route {
-			d.Person.Roles = marketplace.RoleVolunteer
-			return ui.To(ui.PageListRoom)
-		}},
-		{"no cap", "The rent cap has not been set yet", func(_ *uitest.Desk, f *fake) ui.Route {
-			f.policies = nil
-			return ui.To(ui.PageListRoom)
-		}},
-		{"another's room", "You cannot edit this listing", func(_ *uitest.Desk, f *fake) ui.Route {
-			f.room.Mine = false
-			return ui.ToID(ui.PageListRoom, marketplace.ID{7})
-		}},
-		{"a failure", "The database is damaged.", func(_ *uitest.Desk, f *fake) ui.Route {
-			f.err = marketplace.Errorf(marketplace.Damaged, "The database is damaged.")
-			return ui.To(ui.PageListRoom)
-		}},
-	} {
-		t.Run(tc.name, func(t *testing.T) {
-			d, f := host(t), withRoom()
-			start(t, d, f, tc.edit(d, f))
-			uitest.Wants(t, d.Page(), tc.want)
-		})
-	}
+	host := newHost(t)
+	volunteer := member{host.Scheme, host.Join("Val Moss", "RA2", m.RoleVolunteer)}
+	uitest.Wants(t, volunteer.newForm().Page(), "You do not have the host role yet")
+	uitest.Wants(t, host.edit(host.Room(host.Member("Ruth Adams")), "").Page(), "You cannot edit this listing")
+
+	d := host.Desk(host.at)
+	d.Put(listroom.New(d, damaged{host.at.Store}, ui.To(ui.PageListRoom)))
+	uitest.Wants(t, d.Page(), "The database is damaged.")
+}
+
+func TestNoRoomIsOfferedBeforeThereIsACap(t *testing.T) {
+	s := smallscheme.New(t)
+	f := markettest.Founding(s.Today() + 1)
+	founding := sqlite.Founding{System: f.System, Person: f.Person, Org: f.Org, Roles: f.Roles, Rehearsal: true, Orgs: f.Orgs, Cap: f.Cap}
+	s.Online = nil // it is another system
+	founder := member{s, s.Add(sqlite.Found(t.Context(), t.TempDir(), founding, s.Options()))}
+	uitest.Wants(t, founder.newForm().Page(), "The rent cap has not been set yet")
 }
 
 func TestAFileThatIsNoPhotoIsNamed(t *testing.T) {
-	d := host(t)
+	d, _ := newHost(t).open(ui.To(ui.PageListRoom).Set("step", "photos"))
 	d.Pick = filepath.Join(t.TempDir(), "letter.jpg")
 	if err := os.WriteFile(d.Pick, []byte("Dear host"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	start(t, d, market(), ui.To(ui.PageListRoom).Set("step", "photos"))
 	uitest.Press(t, d, "Add a photo")
 	b := uitest.Find(d.Window().Content(), func(b *xwidget.Banner) bool {
 		return strings.HasPrefix(b.Message, "letter.jpg: Settle cannot open this type of file. Choose a JPEG, PNG or WebP photo.")
@@ -416,9 +328,10 @@ func (b beside) Content() fyne.CanvasObject {
 }
 
 func TestPictures(t *testing.T) {
+	host := newHost(t)
+	room := host.roomWithPhotos()
 	for _, step := range []string{"home", "room"} {
-		d := host(t)
-		r := ui.ToID(ui.PageListRoom, marketplace.ID{7}).Set("step", step)
-		uitest.Shot(t, d, "listroom-"+step, beside{listroom.New(d, withRoom(), r)})
+		d := host.Desk(host.at)
+		uitest.Shot(t, d, "listroom-"+step, beside{listroom.New(d, host.at.Store, ui.ToID(ui.PageListRoom, room).Set("step", step))})
 	}
 }

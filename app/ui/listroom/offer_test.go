@@ -1,55 +1,17 @@
 package listroom_test
 
 import (
-	"context"
 	"testing"
 
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/listroom"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/markettest"
-	"settle.example/settle/marketplace/safety"
 )
-
-// live reads a member's rooms from a marketplace in memory.
-type live struct {
-	*fake
-	*markettest.Device
-	w      *markettest.World
-	listed []m.RoomRow
-}
-
-func (l *live) Contact(_ context.Context, person m.ID) (m.ContactDetails, error) {
-	return m.ContactOf(l.View(), person)
-}
-
-func (l *live) Rooms(context.Context, m.RoomFilter) ([]m.RoomRow, error) { return l.listed, nil }
-
-func (l *live) RoomDetail(_ context.Context, id m.ID) (m.RoomDetail, error) {
-	r, err := l.View().Room(id)
-	if err != nil {
-		return m.RoomDetail{}, err
-	}
-	d := m.RoomDetail{Room: *r, StateNow: r.State, Mine: r.Facts.Host == l.Person, HostOrgName: "Royal Surrey"}
-	if d.Safety, err = r.Opened(l.View().Opened); err != nil {
-		return d, err
-	}
-	words, err := r.Words(l.View().Text)
-	d.Title = words[m.FieldTitle]
-	return d, err
-}
-
-func liveHost(t *testing.T) (*uitest.Desk, *live) {
-	d, w := host(t), markettest.NewWorld(t)
-	h := w.Join("Siân Rees", "RA2", m.RoleHost)
-	d.Time, d.Do, d.Person.Person = w.Now(), h.Try, h.Person
-	return d, &live{fake: market(), Device: h, w: w}
-}
 
 func check(t *testing.T, d *uitest.Desk, label string) {
 	t.Helper()
@@ -66,10 +28,9 @@ func sendOffer(t *testing.T, d *uitest.Desk) m.ID {
 }
 
 func TestAHostGoesFromAShortOfferToAPublishedRoom(t *testing.T) {
-	d, data := liveHost(t)
-	data.Do(m.SetContact{Email: new("sian@example.org")})
-	s := listroom.New(d, data, ui.To(ui.PageListRoom))
-	d.Put(s)
+	host := newHost(t)
+	host.Do(host.at, m.SetContact{Email: new("sian@example.org")})
+	d, s := host.open(ui.To(ui.PageListRoom))
 	fields := 0
 	uitest.Find(d.Page(), func(*xwidget.Field) bool { fields++; return false })
 	expect.Equal(t, fields, 9)
@@ -94,17 +55,17 @@ func TestAHostGoesFromAShortOfferToAPublishedRoom(t *testing.T) {
 	fillSafety(t, d)
 	fill(t, d, "Who at work", "Ruth Vale")
 	uitest.Press(t, d, "Publish listing")
-	expect.Equal(t, data.w.Room(room).State, m.RoomLive)
-	expect.Equal(t, data.w.Room(room).Facts.Household.Children, 1)
-	saved, err := data.Contact(t.Context(), data.Person)
+	expect.Equal(t, host.saved(room).State, m.RoomLive)
+	expect.Equal(t, host.saved(room).Facts.Household.Children, 1)
+	saved, err := host.at.Contact(t.Context(), host.at.Person)
 	expect.NoError(t, err)
 	expect.Equal(t, saved.Phone, "07700 900101")
 }
 
 func TestAMissingGasCheckWaitsWithoutLosingTheOtherAnswers(t *testing.T) {
-	d, data := liveHost(t)
-	data.w.Founder.Do(requireApproval())
-	d.Put(listroom.New(d, data, ui.To(ui.PageListRoom)))
+	host := newHost(t)
+	host.Do(host.Founder, requireApproval())
+	d := host.newForm()
 	room := sendOffer(t, d)
 	uitest.Lacks(t, d.Page(), "Who at work")
 	fillSafety(t, d)
@@ -118,74 +79,59 @@ func TestAMissingGasCheckWaitsWithoutLosingTheOtherAnswers(t *testing.T) {
 	uitest.Press(t, d, "Save for later")
 	expect.Contains(t, d.Toasts[len(d.Toasts)-1], "dates are still missing")
 
-	d.Put(listroom.New(d, data, ui.ToID(ui.PageListRoom, room)))
+	d = host.edit(room, "")
 	fill(t, d, "Last gas check", "2 November 2026")
 	uitest.Press(t, d, "Publish listing")
-	expect.Equal(t, data.w.Room(room).State, m.RoomLive)
+	expect.Equal(t, host.saved(room).State, m.RoomLive)
 }
 
 func TestAHostFinishesAnImportedRoomWithoutClaimingIt(t *testing.T) {
-	d, data := liveHost(t)
-	made := data.w.Join("Tom Price", "RA2", m.RoleLead).Do(m.ImportRoom{
+	host := newHost(t)
+	made := host.Do(host.Founder, m.ImportRoom{
 		Facts: m.RoomFacts{Supply: m.SupplyHome, Outcode: "GU2", Area: "Guildford", Import: [16]byte{1}},
-		Week:  100_00, Owner: data.Person, Address: "4 Invented Lane",
+		Week:  100_00, Owner: host.at.Person, Address: "4 Invented Lane",
 	})
 	room := made.Began[2] // after the home and its owner
-	data.listed = []m.RoomRow{{Room: room, Owner: data.Person, State: m.RoomLive}}
-	d.Put(listroom.New(d, data, ui.To(ui.PageListRoom)))
+	d := host.newForm()
 	uitest.Lacks(t, d.Page(), "Who at work", "House number")
 	fillSafety(t, d)
 	uitest.Press(t, d, "Save changes")
-	r := data.w.Room(room)
+	r := host.saved(room)
 	expect.Equal(t, r.Facts.Pending, false)
 	expect.Equal(t, r.Facts.Home, made.Began[0])
-	expect.Equal(t, r.Facts.Host, data.Person)
-}
-
-func requireApproval() m.Command {
-	policy := safety.UsualPolicy()
-	policy.Required = true
-	return policy
+	expect.Equal(t, r.Facts.Host, host.at.Person)
 }
 
 func TestAnAddressIsPointedOutBeforeSaving(t *testing.T) {
 	for button, want := range map[string]string{"Remove and save": "Loft at [removed]", "Save anyway": "Loft at 4 Invented Road"} {
-		d, data := liveHost(t)
-		d.Put(listroom.New(d, data, ui.To(ui.PageListRoom)))
+		host := newHost(t)
+		d := host.newForm()
 		room := sendOffer(t, d)
-		d.Put(listroom.New(d, data, ui.ToID(ui.PageListRoom, room).Set("step", "room")))
+		d = host.edit(room, "room")
 		fill(t, d, "Title", "Loft at 4 Invented Road")
 		uitest.Press(t, d, "Save for later")
-		for _, verb := range d.Dialogs[0].Verbs {
-			if verb.Text == button {
-				verb.Do()
-			}
-		}
-		saved, err := data.RoomDetail(t.Context(), room)
-		expect.NoError(t, err)
-		expect.Equal(t, saved.Title, want)
+		uitest.Answer(t, d, button)
+		expect.Equal(t, host.saved(room).Title, want)
 	}
 }
 
 func TestWhoSheWouldTakeIsAskedWithoutOpeningAFold(t *testing.T) {
 	for answer, want := range map[string]m.Features{"anyone": 0, "women-guests": m.WomenGuests, "women-only": m.WomenOnly} {
-		d, data := liveHost(t)
-		d.Put(listroom.New(d, data, ui.To(ui.PageListRoom)))
+		host := newHost(t)
+		d := host.newForm()
 		fill(t, d, "Who can stay", answer)
 		fill(t, d, "Pets", "None")
 		unfold(d)
 		fill(t, d, "Features", "wifi")
 		uitest.Lacks(t, field(t, d, "Features"), "Women")
-		expect.Equal(t, data.w.Room(sendOffer(t, d)).Facts.Features, want|m.NoPets|m.Wifi)
+		expect.Equal(t, host.saved(sendOffer(t, d)).Facts.Features, want|m.NoPets|m.Wifi)
 	}
 }
 
 func TestAListingKeepsWhoCanStay(t *testing.T) {
+	host := newHost(t)
 	for _, has := range []m.Features{m.WomenGuests, m.WomenOnly, m.WomenGuests | m.WomenOnly} {
-		f := withRoom()
-		f.room.Facts.Features |= has
-		d := host(t)
-		s := start(t, d, f, ui.ToID(ui.PageListRoom, f.room.ID))
+		d, s := host.open(ui.ToID(ui.PageListRoom, host.quietRoom(m.Wifi|has)))
 		expect.Equal(t, s.(ui.Leaver).Leave(), "")
 		unfold(d)
 		fill(t, d, "Who can stay", "anyone")
@@ -194,9 +140,11 @@ func TestAListingKeepsWhoCanStay(t *testing.T) {
 }
 
 func TestTheRentsErrorDoesNotMoveTheBoxThatCuresIt(t *testing.T) {
-	d, data := liveHost(t)
-	data.policies[0].Services.Bills = 20_00
-	d.Put(listroom.New(d, data, ui.To(ui.PageListRoom)))
+	host := newHost(t)
+	policy := markettest.Founding(host.Today()).Cap
+	policy.Services.Bills = 20_00
+	host.Do(host.Founder, policy)
+	d := host.newForm()
 	fillOffer(t, d)
 	bills := uitest.Find(d.Page(), func(c *xwidget.CheckBox) bool { return c.Label == "Rent includes bills" })
 	position := fyne.CurrentApp().Driver().AbsolutePositionForObject

@@ -1,0 +1,90 @@
+package listroom_test
+
+import (
+	"testing"
+
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/listroom"
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/smallscheme"
+	"settle.example/settle/internal/test/storetest"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+)
+
+// member is someone who fills in the form on their own computer.
+type member struct {
+	*smallscheme.Scheme
+	at *storetest.Computer
+}
+
+// newHost is a host and nothing else.
+func newHost(t *testing.T) member {
+	t.Helper()
+	s := smallscheme.New(t)
+	return member{s, s.Join("Siân Rees", "RA2", m.RoleHost)}
+}
+
+// newCoordinator is the founder of a scheme in which hosts must be approved.
+func newCoordinator(t *testing.T) member {
+	t.Helper()
+	s := smallscheme.New(t)
+	s.Do(s.Founder, requireApproval())
+	return member{s, s.Founder}
+}
+
+func requireApproval() m.Command {
+	policy := safety.UsualPolicy()
+	policy.Required = true
+	return policy
+}
+
+func (u member) open(r ui.Route) (*uitest.Desk, ui.Screen) {
+	d := u.Desk(u.at)
+	screen := listroom.New(d, u.at.Store, r)
+	d.Put(screen)
+	return d, screen
+}
+
+// newForm opens the form for a new room.
+func (u member) newForm() *uitest.Desk {
+	d, _ := u.open(ui.To(ui.PageListRoom))
+	return d
+}
+
+// edit opens a room's form at one step.
+func (u member) edit(room m.ID, step string) *uitest.Desk {
+	d, _ := u.open(ui.ToID(ui.PageListRoom, room).Set("step", step))
+	return d
+}
+
+// quietRoom publishes a complete listing in the member's own home.
+func (u member) quietRoom(features m.Features) m.ID {
+	home := u.Do(u.at, m.AddHome{LodgerLimit: 2, Allowance: m.AllowanceShared, Address: "4 Invented Lane, GU2 7XX"}).Began[0]
+	checked := m.NewDate(2026, 10, 1)
+	return u.Do(u.at, m.ListRoom{
+		Facts: m.RoomFacts{
+			Home: home, Outcode: "GU2", Area: "Guildford", Cell: m.Cell{Lat: 5124, Lon: -60}, Bed: m.BedSingle, Bathroom: m.BathroomShared,
+			Shared: m.SharedYes, Guards: m.Furnished, Features: features, Household: m.Household{Adults: 2, Languages: []string{"en"}},
+		},
+		Words: m.RoomWords{Title: "Quiet room", Description: "Up the stairs."}, Contact: m.RoomContact{Phone: "01632 960001"}, Week: 110_00, Live: true,
+		Safety:   m.RoomSafety{VouchedBy: "Ward manager", Gas: checked, SmokeAlarm: checked, COAlarm: checked},
+		Declared: m.Declaration{Premises: m.MainHome, Consents: true},
+	}).Began[0]
+}
+
+// saved reads a room on the member's computer, which has its private details.
+func (u member) saved(room m.ID) *m.RoomDetail {
+	u.T.Helper()
+	detail, err := u.at.RoomDetail(u.T.Context(), room)
+	expect.NoError(u.T, err)
+	return &detail
+}
+
+func (u member) homes() []m.HomeRow {
+	u.T.Helper()
+	homes, err := u.at.Homes(u.T.Context())
+	expect.NoError(u.T, err)
+	return homes
+}

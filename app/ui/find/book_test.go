@@ -6,38 +6,42 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/find"
 	"settle.example/settle/app/ui/uitest"
-	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/smallscheme"
 	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
 )
 
+// actions returns each result's button, by the room's title.
+func (w window) actions() map[string]string {
+	all := map[string]string{}
+	for _, row := range w.rows() {
+		all[row.Title] = row.Action
+	}
+	return all
+}
+
 func TestALeadBooksFromAResult(t *testing.T) {
-	d := uitest.New(t)
-	data := &fake{
-		arrivals: []m.ArrivalRow{{Arrival: id(9), Name: "Ancy Cherian", At: m.InstantOf(d.Time), Nights: 14}},
-		rooms: []room{
-			{RoomHit: m.RoomHit{Room: id(1), Title: "Attic", Findings: fit.TooSoon, NoticeDays: 2}},
-			{RoomHit: m.RoomHit{Room: id(2), Title: "Box room", Findings: fit.Unapproved}},
-			{RoomHit: m.RoomHit{Room: id(4), Title: "Den", Findings: fit.TooSoon | fit.Traceable, NoticeDays: 2}},
-			{RoomHit: m.RoomHit{Room: id(3), Title: "Cabin", LeadAnswers: true}},
-		},
-	}
-	d.Put(find.New(d, data, ui.To(ui.PageFind).SetID("arrival", id(9))))
-	expect.Equal(t, data.searches[0].ShortNotice, true)
-	uitest.Wants(t, d.Page(), "Asks for 2 days’ notice: phone first", "Book", "Request", "Phone")
+	s := smallscheme.New(t)
+	host := s.Join("Hana Host", "RA2", m.RoleHost)
+	s.Room(s.Member("Ruth Adams"), offer("Attic", 90_00, 0), func(c *m.ListRoom) { c.Facts.NoticeDays = 2 })
+	s.Room(s.Member("Nora Field"), offer("Cabin", 95_00, 0))
+	boxRoom := s.Room(host.Person, offer("Box room", 100_00, 0))
+	guest := s.Guest("Ancy", 1)
 
-	list := uitest.All[*xwidget.RowList](d.Page())[0].FocusTarget()
-	for _, key := range []fyne.KeyName{fyne.KeyHome, fyne.KeyRight, fyne.KeyReturn} {
-		list.TypedKey(&fyne.KeyEvent{Name: key})
-	}
-	expect.Contains(t, list.(fyne.Accessible).AccessibilityLabel(), "Book Cabin")
-	expect.Len(t, d.Dialogs, 1)
-	expect.Len(t, d.Routes, 0)
+	w := openAt(s, s.Founder, searchFor(guest))
+	uitest.Wants(t, w.Page(), "Asks for 2 days’ notice: phone first")
+	expect.Equal(t, w.actions(), map[string]string{"Attic": "Book", "Box room": "Request", "Cabin": "Book"})
+	w.typeKeys(fyne.KeyHome, fyne.KeyRight, fyne.KeyReturn)
+	expect.Contains(t, w.list().FocusTarget().(fyne.Accessible).AccessibilityLabel(), "Book Cabin")
+	expect.Len(t, w.Dialogs, 1)
+	expect.Equal(t, w.LastDialog().Title, "Phone Nora Field on 07700 900111")
+	expect.Len(t, w.Routes, 0)
 
-	d.Person.Roles, data.rooms[2].Findings = m.RoleHost, 0 // only leads are told that a booking could be traced
-	d.Put(find.New(d, data, ui.To(ui.PageFind)))
-	uitest.Lacks(t, d.Page(), "Book", "Request")
+	expect.Equal(t, openAt(s, host, ui.To(ui.PageFind)).actions(), map[string]string{"Attic": "", "Box room": "", "Cabin": ""})
+
+	s.Book(boxRoom, guest, 1)
+	s.Do(s.Founder, safety.StopPlacements{Subject: host.Person})
+	expect.Equal(t, openAt(s, s.Founder, searchFor(guest)).actions(), map[string]string{"Attic": "Phone", "Cabin": "Phone"}, "she could be traced")
 }

@@ -3,91 +3,83 @@ package find_test
 import (
 	"strings"
 	"testing"
-	"time"
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/find"
+	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/uitest"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
 )
 
-func compare(t *testing.T, m *fake, r ui.Route) (*uitest.Desk, ui.Screen) {
-	t.Helper()
-	d := uitest.New(t)
-	s := find.NewCompare(d, m, r)
-	d.Put(s)
-	return d, s
+// withRooms is a route to the comparison of rooms.
+func withRooms(r ui.Route, rooms ...m.ID) ui.Route {
+	r.Page = ui.PageCompare
+	var names []string
+	for _, id := range rooms {
+		names = append(names, id.String())
+	}
+	return r.Set("rooms", strings.Join(names, ","))
+}
+
+func (k *market) compare(r ui.Route) window {
+	d := k.Desk(k.Founder)
+	return show(d, find.NewCompare(d, k.Founder.Store, r))
 }
 
 func TestCompareSaysWhatDiffers(t *testing.T) {
-	m := market()
-	m.rooms[0].detail = func(d *marketplace.RoomDetail) {
-		d.Facts.Included = marketplace.IncludesBills | marketplace.IncludesInternet
-		d.Facts.Household = marketplace.Household{Adults: 2, Children: 1, Languages: []string{"en", "ml"}}
-		d.Facts.MinNights, d.Facts.NoticeDays = 7, 3
-	}
-	d, _ := compare(t, m, withRooms(stay.Set("arrival", id(101).String()), 1, 4))
-	page := d.Window().Content()
-	uitest.Wants(t, page, "For Ngozi Adeyemi, 7 December 2026 to 4 January 2027, 28 nights", "Differences", "Availability Available Not available",
+	k := newMarket(t)
+	page := k.compare(withRooms(stay.SetID("arrival", addNgozi(k.Scheme)), k.quiet, k.family)).Page()
+	uitest.Wants(t, page, "For Ngozi Adeyemi, 1 February 2027 to 1 March 2027, 28 nights", "Differences", "Availability Available Not available",
 		"Total rent £384.00 £352.00", "Distance About 1 mile away in GU2 About 2 miles", "Lock on the door Yes Ask the host",
 		"Halal kitchen Ask the host Yes", "The same for all rooms", "“Room in a family house” is the cheapest. Choosing it instead of the most expensive room would save £32.00 over the whole stay.")
-	words := uitest.Painted(page)
-	differ, same, _ := strings.Cut(words, "The same for all rooms")
+	differ, same, _ := strings.Cut(uitest.Painted(page), "The same for all rooms")
 	for _, alike := range []string{"Wi-Fi", "Bed Double bed", "Bathroom Shared bathroom"} {
-		if strings.Contains(differ, alike) || !strings.Contains(same, alike) {
-			t.Errorf("%q does not stand with what is the same: %s", alike, words)
-		}
+		expect.Lacks(t, differ, alike)
+		expect.Contains(t, same, alike)
 	}
 	for _, other := range []string{"2 adults and 1 child, who speak English and Malayalam", "Bills, Internet", "Minimum stay of 7 nights. Must be requested at least 3 days in advance."} {
-		if !strings.Contains(differ, other) {
-			t.Errorf("%q does not stand with what differs: %s", other, words)
-		}
+		expect.Contains(t, differ, other)
 	}
 }
 
 func TestCompareLeadsOn(t *testing.T) {
-	d, _ := compare(t, market(), withRooms(stay, 1, 2, 3))
-	page := d.Window().Content()
-	tap(t, page, "View room")
-	if r := d.Routes[0]; r.Page != ui.PageRoom || r.ID != id(1) || r.Get("leave") != "2027-01-04" {
-		t.Errorf("went to %v", r)
-	}
-	tap(t, page, "Remove")
-	uitest.Lacks(t, page, "Quiet double room", "Remove")
-	if r := d.Noted[0]; len(strings.Split(r.Get("rooms"), ",")) != 2 {
-		t.Errorf("Back would return to %v", r)
-	}
-	tap(t, page, "Back to search")
-	if d.Backs != 1 {
-		t.Error("the way back does not lead back")
-	}
+	k := newMarket(t)
+	w := k.compare(withRooms(stay, k.quiet, k.garden, k.college))
+	tap(t, w.Page(), "View room")
+	expect.Equal(t, w.Routes, []ui.Route{listing.StayOf(stay).On(ui.ToID(ui.PageRoom, k.quiet))})
+	tap(t, w.Page(), "Remove")
+	uitest.Lacks(t, w.Page(), "Quiet double room", "Remove")
+	expect.Equal(t, w.back(), withRooms(stay, k.garden, k.college))
+	tap(t, w.Page(), "Back to search")
+	expect.Equal(t, w.Backs, 1)
 }
 
 func TestCompareWithoutEnoughRooms(t *testing.T) {
+	k := newMarket(t)
 	for name, r := range map[string]ui.Route{
-		"none named": ui.To(ui.PageCompare), "one": withRooms(stay, 1), "one of two is not here": withRooms(stay, 1, 77),
-		"not ids": ui.To(ui.PageCompare).Set("rooms", "x,y,z"), "the same twice": withRooms(stay, 1, 1),
+		"none named": ui.To(ui.PageCompare), "one": withRooms(stay, k.quiet), "one of two is not here": withRooms(stay, k.quiet, m.ID{77}),
+		"not ids": ui.To(ui.PageCompare).Set("rooms", "x,y,z"), "the same twice": withRooms(stay, k.quiet, k.quiet),
 	} {
 		t.Run(name, func(t *testing.T) {
-			d, _ := compare(t, market(), r)
-			uitest.Wants(t, d.Page(), "Select 2 or 3 rooms to compare")
-			tap(t, d.Window().Content(), "Find a room")
-			if d.Routes[0].Page != ui.PageFind {
-				t.Errorf("went to %v", d.Routes[0])
-			}
+			w := k.compare(r)
+			uitest.Wants(t, w.Page(), "Select 2 or 3 rooms to compare")
+			tap(t, w.Page(), "Find a room")
+			expect.Equal(t, w.Routes[0].Page, ui.PageFind)
 		})
 	}
 }
 
 func TestCompareThatCannotBeRead(t *testing.T) {
-	m := market()
-	m.err = marketplace.Errorf(marketplace.Damaged, "The data on this computer is damaged. Restore a backup.")
-	d, s := compare(t, m, withRooms(stay, 1, 2))
-	uitest.Wants(t, d.Page(), "The data on this computer is damaged. Restore a backup.")
-	m.err = nil
-	tap(t, d.Window().Content(), "Try again")
-	uitest.Wants(t, d.Page(), "Differences")
-	m.rooms[0].busy = append(m.rooms[0].busy, marketplace.Range{From: day(8, time.December), To: day(9, time.December)})
-	s.(ui.Reloader).Reload(marketplace.Change{})
-	uitest.Wants(t, d.Page(), "Availability Not available Available")
+	const why = "The data on this computer is damaged. Restore a backup."
+	k := newMarket(t)
+	d, store := k.Desk(k.Founder), &unreadable{k.Founder.Store, m.Errorf(m.Damaged, why)}
+	w := show(d, find.NewCompare(d, store, withRooms(stay, k.quiet, k.garden)))
+	uitest.Wants(t, w.Page(), why)
+	store.err = nil
+	tap(t, w.Page(), "Try again")
+	uitest.Wants(t, w.Page(), "Differences")
+	k.block(k.quiet, m.Range{From: on(2, 2), To: on(2, 3)})
+	w.reload()
+	uitest.Wants(t, w.Page(), "Availability Not available Available")
 }

@@ -2,7 +2,6 @@ package find_test
 
 import (
 	"os"
-	"strings"
 	"testing"
 
 	"fyne.io/fyne/v2"
@@ -12,26 +11,19 @@ import (
 	"settle.example/settle/app/ui/find"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
+	m "settle.example/settle/marketplace"
 )
 
 func TestPictures(t *testing.T) {
-	d := uitest.New(t)
-	m := market()
-	stay := ui.To(ui.PageFind).Set("near", "RA201").Set("arrive", "2026-12-07").Set("leave", "2027-01-04")
-	shots(t, d, "find-start", find.New(d, m, ui.To(ui.PageFind)))
-	shots(t, d, "find", find.New(d, m, stay.Set("rooms", id(1).String()+","+id(3).String())))
-	shots(t, d, "find-none", find.New(d, m, ui.To(ui.PageFind).Set("arrival", id(101).String())))
-	shots(t, d, "compare", find.NewCompare(d, m, withRooms(stay, 1, 2, 3)))
-}
-
-// withRooms is a route to the comparison of rooms.
-func withRooms(r ui.Route, rooms ...byte) ui.Route {
-	r.Page = ui.PageCompare
-	names := []string{}
-	for _, n := range rooms {
-		names = append(names, id(n).String())
+	k := newMarket(t)
+	for n, room := range []m.ID{k.quiet, k.garden, k.college} {
+		k.Photo(room, byte(n), "")
 	}
-	return r.Set("rooms", strings.Join(names, ","))
+	ngozi, store, d := addNgozi(k.Scheme), k.Founder.Store, k.Desk(k.Founder)
+	shots(t, d, "find-start", find.New(d, store, ui.To(ui.PageFind)))
+	shots(t, d, "find", find.New(d, store, stay.Set("rooms", k.quiet.String()+","+k.college.String())))
+	shots(t, d, "find-none", find.New(d, store, searchFor(ngozi)))
+	shots(t, d, "compare", find.NewCompare(d, store, withRooms(stay, k.quiet, k.garden, k.college)))
 }
 
 // beside is a screen with the navigation's width taken off at its left, as it stands in the window.
@@ -49,7 +41,7 @@ func shots(t *testing.T, d *uitest.Desk, name string, s ui.Screen) {
 		return
 	}
 	d.Put(s)
-	for _, size := range []fyne.Size{fyne.NewSize(1060, 800), fyne.NewSize(804, 768), fyne.NewSize(376, 700), fyne.NewSize(3620, 2160)} {
+	for _, size := range []fyne.Size{fyne.NewSize(1060, 800), fyne.NewSize(804, 768), fyne.NewSize(683-look.NavNarrow, 320), fyne.NewSize(3620, 2160)} {
 		d.Window().Resize(size)
 		if least := d.Window().Content().MinSize().Width; least > size.Width {
 			t.Errorf("%s asks for a width of %v in a window of %v", name, least, size.Width)

@@ -11,7 +11,7 @@ import (
 	"settle.example/settle/app/ui/room"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	m "settle.example/settle/marketplace"
 )
 
 // beside is a screen with the navigation's width taken off at its left, as it stands in the window, and scrolled.
@@ -24,25 +24,23 @@ func (b beside) Content() fyne.CanvasObject {
 }
 
 func TestPictures(t *testing.T) {
-	d := uitest.New(t)
-	shots(t, d, "room", beside{room.New(d, quietRoom(), route)})
-	tap(t, d.Window().Content(), "Request this room")
+	q := newQuietRoom(t)
+	q.addPhotos()
+	q.fillCalendar()
+	d := q.Desk(q.Founder)
+	shots(t, d, "room", beside{room.New(d, q.Founder.Store, q.route())})
+	uitest.Press(t, d, "Request this room")
 	d.Window().Resize(fyne.NewSize(1280, 800))
 	overlay(t, d, "room-request")
-	tap(t, d.Window().Content(), "Suspend this room")
+	uitest.Press(t, d, "Suspend this room")
 	overlay(t, d, "room-suspend")
 
-	m := quietRoom()
-	m.room.StateNow, m.room.State, m.room.Reason = marketplace.RoomSuspended, marketplace.RoomSuspended, marketplace.ReasonSafety
-	m.room.Facts.Pending, m.room.Mine, m.room.Photos = true, true, nil
-	shots(t, d, "room-suspended", beside{room.New(d, m, route)})
+	suspended := q.Room(q.Member("Ruth Adams"), incomplete)
+	q.Do(q.Founder, m.MoveRoom{Room: suspended, To: m.RoomSuspended, Reason: m.ReasonHomeRepairs})
+	shots(t, d, "room-suspended", beside{room.New(d, q.Founder.Store, searched(suspended))})
 
-	m = quietRoom()
-	m.bookings[id(80)] = sent()
-	d.Do = func(marketplace.Command) (marketplace.Receipt, error) {
-		return marketplace.Receipt{Began: []marketplace.ID{id(80)}}, nil
-	}
-	shots(t, d, "room-sent", asked{t, d, room.New(d, m, route.Set("arrival", id(101).String()))})
+	shots(t, d, "room-sent", asked{t, d, room.New(d, q.Founder.Store, q.forNgozi())})
+	uitest.Wants(t, d.Page(), "You have requested this room")
 	long(t, d, "room-long", fyne.NewSize(1280, 2300))
 	long(t, d, "room-long-small", fyne.NewSize(1024, 2900))
 }
@@ -73,8 +71,8 @@ type asked struct {
 func (a asked) Content() fyne.CanvasObject {
 	o := beside{a.Screen}.Content()
 	a.d.Window().SetContent(o)
-	tap(a.t, o, "Request this room")
-	a.d.Dialogs[len(a.d.Dialogs)-1].Verbs[1].Do()
+	uitest.Press(a.t, a.d, "Request this room")
+	uitest.Answer(a.t, a.d, "Send request")
 	return o
 }
 

@@ -1,269 +1,241 @@
 package room_test
 
 import (
+	"cmp"
+	"context"
 	"net/url"
-	"slices"
-	"strings"
 	"testing"
 	"time"
 
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/room"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/internal/test/smallscheme"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/sqlite"
 )
 
-// sent is the booking that a request from the page comes to.
-func sent() marketplace.BookingDetail {
-	return marketplace.BookingDetail{
-		BookingRow: marketplace.BookingRow{
-			RoomTitle: "Quiet double room near the hospital",
-			Booking:   id(80), Room: id(1), State: marketplace.StateRequested, Guest: "Ngozi Adeyemi", People: 1, Group: "nurse", Week: 9600, HostName: "Amara Obi",
-			Dates: marketplace.Range{From: dec(7), To: dec(21)}, Deadline: marketplace.InstantOf(time.Date(2026, 11, 24, 9, 0, 0, 0, time.UTC)),
-		},
-		HostEmail: "host@example.org",
-	}
-}
-
 func TestThePageSaysWhatTheRoomIs(t *testing.T) {
-	_, _, page := open(t, quietRoom(), route)
-	uitest.Wants(t, page, "Quiet double room near the hospital", "£96.00 a week, £192.00 for 14 nights. To Royal Surrey County Hospital: travel time not checked. GU2, Guildford.",
-		"or £13.71 a night", "7 December 2026 to 21 December 2026", "£192.00 for 14 nights", "Available on these nights",
-		"Someone else has requested some of these nights", "£21.71 a week under the cap for Guildford", "The cap is 90 % of an estimated average",
-		"30% of rents in the area were below £115.07 a week", "Lock on the door", "Double bed",
+	q := newQuietRoom(t)
+	page := q.open(q.route()).Page()
+	uitest.Wants(t, page, quietTitle, "£96.00 a week, £192.00 for 14 nights. To Royal Surrey County Hospital: travel time not checked. GU2, Guildford.",
+		"or £13.71 a night", "1 February 2027 to 15 February 2027", "£192.00 for 14 nights", "Available on these nights",
+		"£21.71 a week under the cap for Guildford", "The cap is 90% of an estimated average",
+		"30% of rents in the area were below £118.52 a week", "Lock on the door", "Double bed",
 		"2 adults, who speak English and", "Bills, council tax and internet", "Stays of 7 to 90 nights", "No smoking in the house.",
-		"Excluded occupier", "reasonable notice", "Right to rent", "9 November 2026", "The host must check every adult", "Amara Obi", "Royal Surrey NHS Foundation Trust",
+		"Excluded occupier", "reasonable notice", "Right to rent", "4 January 2027", "The host must check every adult", "Amara Obi", "Royal Surrey NHS Foundation Trust",
 		"You can see the address and phone number once a booking is confirmed.", "Suspend this room")
 	uitest.Lacks(t, page, "Edit listing", "Incomplete listing")
 }
 
 func TestRoomsThatCannotBeAskedFor(t *testing.T) {
-	for _, tc := range []struct {
-		name string
-		is   func(*marketplace.RoomDetail)
-		want string
-	}{
-		{"paused", func(d *marketplace.RoomDetail) { d.StateNow = marketplace.RoomPaused }, "The host has paused this listing."},
-		{"lapsed", func(d *marketplace.RoomDetail) { d.StateNow = marketplace.RoomLapsed }, "more than 6 months since the host confirmed that this room is available"},
-		{"draft", func(d *marketplace.RoomDetail) { d.StateNow = marketplace.RoomDraft }, "not published yet"},
-		{"retired", func(d *marketplace.RoomDetail) { d.StateNow = marketplace.RoomRetired }, "no longer offered"},
-		{"suspended", func(d *marketplace.RoomDetail) {
-			d.StateNow, d.Reason = marketplace.RoomSuspended, marketplace.ReasonSafety
-		}, "A coordinator has suspended this room. Reason: a safety concern."},
-		{"over the cap", func(d *marketplace.RoomDetail) { d.Reprice, d.Week = true, 12500 }, "£125.00 a week is over the current cap of £117.71 a week."},
-	} {
-		t.Run(tc.name, func(t *testing.T) {
-			m := quietRoom()
-			tc.is(&m.room)
-			_, _, page := open(t, m, route)
-			uitest.Wants(t, page, tc.want, "Not currently offered")
-			uitest.Lacks(t, page, "Request this room", "Available on these nights")
-		})
+	q := newQuietRoom(t)
+	closed := func(r ui.Route, why string) {
+		t.Helper()
+		page := q.open(r).Page()
+		uitest.Wants(t, page, why, "Not currently offered")
+		uitest.Lacks(t, page, "Request this room", "Book this room", "Available on these nights")
 	}
+	draft := q.Room(q.Member("Ruth Adams"), func(c *m.ListRoom) { c.Live = false })
+	closed(searched(draft), "not published yet")
+
+	q.Do(q.host, m.PriceRoom{Room: q.id, Week: 115_00})
+	q.LowerCap()
+	closed(q.route(), "£115.00 a week is over the current cap of £104.63 a week.")
+	q.Do(q.host, m.PriceRoom{Room: q.id, Week: 96_00})
+
+	q.Now = q.Now.AddDate(0, 7, 0)
+	autumn := q.route().Set("arrive", "2027-09-01").Set("leave", "2027-09-15")
+	closed(autumn, "more than 6 months since the host confirmed that this room is available")
+	q.Do(q.Founder, m.MoveRoom{Room: q.id, To: m.RoomSuspended, Reason: m.ReasonHomeRepairs})
+	closed(autumn, "A coordinator has suspended this room. Reason: repairs in the home.")
+	q.Do(q.Founder, m.MoveRoom{Room: q.id, To: m.RoomPaused})
+	closed(autumn, "The host has paused this listing.")
+	q.Do(q.host, m.MoveRoom{Room: q.id, To: m.RoomRetired})
+	closed(autumn, "no longer offered")
 }
 
 func TestNightsThatDoNotSuit(t *testing.T) {
+	q := newQuietRoom(t)
+	q.block(m.Range{From: on(2, 20), To: on(2, 25)})
 	for _, tc := range []struct {
 		name, arrive, leave string
 		want                []string
 	}{
-		{"taken", "2026-12-20", "2026-12-29", []string{"Some nights are not available", "It is available for the same length of stay from 31 December 2026."}},
-		{"free at first, then taken", "2026-12-10", "2026-12-29", []string{"Some nights are not available", "It is available for the same length of stay from 31 December 2026."}},
-		{"too few", "2026-12-07", "2026-12-10", []string{"You cannot request these nights", "The minimum stay in this room is 7 nights"}},
-		{"too many", "2027-02-01", "2027-06-01", []string{"You cannot request these nights", "The maximum stay in this room is 90 nights"}},
-		{"too soon", "2026-11-22", "2026-12-02", []string{"Phone the host first", "at least 3 days before a stay starts. The first night must be 24 November 2026 or later."}},
-		{"past", "2026-11-01", "2026-11-12", []string{"The first night (1 November 2026) is in the past."}},
+		{"taken", "2027-02-14", "2027-02-23", []string{"Some nights are not available", "It is available for the same length of stay from 25 February 2027."}},
+		{"free at first, then taken", "2027-02-04", "2027-02-23", []string{"Some nights are not available", "It is available for the same length of stay from 25 February 2027."}},
+		{"too few", "2027-02-01", "2027-02-04", []string{"You cannot request these nights", "The minimum stay in this room is 7 nights"}},
+		{"too many", "2027-03-01", "2027-07-01", []string{"You cannot request these nights", "The maximum stay in this room is 90 nights"}},
+		{"too soon", "2027-01-06", "2027-01-16", []string{"Phone the host first", "at least 3 days before a stay starts. The first night must be 8 January 2027 or later."}},
+		{"past", "2026-12-01", "2026-12-12", []string{"The first night (1 December 2026) is in the past."}},
 		{"none chosen", "", "", []string{"Select nights in the calendar", "in the 28 days before the first night"}},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			_, _, page := open(t, quietRoom(), route.Set("arrive", tc.arrive).Set("leave", tc.leave))
+			page := q.open(q.route().Set("arrive", tc.arrive).Set("leave", tc.leave)).Page()
 			uitest.Wants(t, page, tc.want...)
 			uitest.Lacks(t, page, "Available on these nights")
 		})
 	}
 }
 
+func (w window) calendar() *xwidget.OccupancyCalendar {
+	return uitest.All[*xwidget.OccupancyCalendar](w.Page())[0]
+}
+
 func TestNightsAreChosenInTheCalendar(t *testing.T) {
-	d, _, page := open(t, quietRoom(), route.Set("arrive", "").Set("leave", ""))
-	calendar := uitest.All[*xwidget.OccupancyCalendar](page)[0]
-	calendar.OnRange(dec(1).Time(), dec(9).Time())
-	uitest.Wants(t, page, "1 December 2026 to 9 December 2026", "£109.71 for 8 nights", "Available on these nights")
-	if r := d.Noted[0]; r.Get("arrive") != "2026-12-01" || r.Get("leave") != "2026-12-09" || r.ID != id(1) {
-		t.Errorf("Back would return to %v", r)
-	}
-	calendar.OnRange(time.Time{}, time.Time{})
-	uitest.Wants(t, page, "Select nights in the calendar")
-	tap(t, page, "Show 1 year")
-	if calendar.Months != 12 {
-		t.Errorf("%d months are shown", calendar.Months)
-	}
-	tap(t, page, "Show 2 months")
-	for night, want := range map[marketplace.Date]xwidget.NightState{
-		dec(15): xwidget.NightFree, dec(27): xwidget.NightBlocked, dec(31): xwidget.NightFree, marketplace.NewDate(2027, 1, 12): xwidget.NightBooked,
+	q := newQuietRoom(t)
+	w := q.open(q.undated())
+	w.calendar().OnRange(on(2, 1).Time(), on(2, 9).Time())
+	uitest.Wants(t, w.Page(), "1 February 2027 to 9 February 2027", "£109.71 for 8 nights", "Available on these nights")
+	expect.Equal(t, w.Noted, []ui.Route{q.route().Set("leave", "2027-02-09")})
+	w.calendar().OnRange(time.Time{}, time.Time{})
+	uitest.Wants(t, w.Page(), "Select nights in the calendar")
+	w.press(t, "Show 1 year")
+	expect.Equal(t, w.calendar().Months, 12)
+	w.press(t, "Show 2 months")
+	expect.Equal(t, w.calendar().Months, 2)
+}
+
+func TestTheCalendarNamesOnlyGuestsWhomTheUserMayKnow(t *testing.T) {
+	q := newQuietRoom(t)
+	w := open(q.Scheme, q.fillCalendar(), q.route())
+	uitest.Wants(t, w.Page(), "Available on these nights", "Someone else has requested some of these nights")
+	for night, want := range map[m.Date]struct {
+		state xwidget.NightState
+		note  string
+	}{
+		on(2, 2):  {xwidget.NightFree, ""},
+		on(2, 9):  {xwidget.NightFree, "Another lead has requested this night. The host has not answered yet."},
+		on(2, 21): {xwidget.NightBlocked, ""},
+		on(2, 25): {xwidget.NightFree, ""},
+		on(4, 6):  {xwidget.NightBooked, "Jun Example, confirmed"},
 	} {
-		if got := calendar.State(night.Time()); got != want {
-			t.Errorf("%v is %v, want %v", night, got, want)
-		}
+		expect.Equal(t, w.calendar().State(night.Time()), want.state, night)
+		expect.Equal(t, w.calendar().Note(night.Time()), want.note, night)
 	}
-	for night, want := range map[marketplace.Date]string{
-		dec(15): "Another lead has requested this night. The host has not answered yet.", marketplace.NewDate(2027, 1, 12): "Jun Tanaka, confirmed", dec(27): "", dec(2): "",
-	} {
-		if got := calendar.Note(night.Time()); got != want {
-			t.Errorf("%v says %q, want %q", night, got, want)
-		}
-	}
+	uitest.Wants(t, q.open(q.route()).Page(), "Some of these nights have been requested for Mei Lin.")
 }
 
 func TestPhotosHaveTheirCaptions(t *testing.T) {
-	_, _, page := open(t, quietRoom(), ui.ToID(ui.PageRoom, id(1)))
-	gallery := uitest.Find(page, func(*xwidget.Gallery) bool { return true })
-	if got := gallery.Items; len(got) != 3 || got[0].Caption != "The bed by the window" || got[1].Caption != "" || got[2].Caption != "The desk" {
-		t.Errorf("the gallery shows %+v", got)
+	q := newQuietRoom(t)
+	q.addPhotos()
+	var captions []string
+	for _, photo := range uitest.All[*xwidget.Gallery](q.open(ui.ToID(ui.PageRoom, q.id)).Page())[0].Items {
+		captions = append(captions, photo.Caption)
 	}
-}
-
-// form is the request's form after the page was asked for it.
-func form(t *testing.T, d *uitest.Desk, page fyne.CanvasObject, button string) *uitest.Shown {
-	t.Helper()
-	tap(t, page, button)
-	shown := &d.Dialogs[len(d.Dialogs)-1]
-	expect.Equal(t, shown.Title, "Request “Quiet double room near the hospital”")
-	expect.Equal(t, shown.Verbs[1].Text, "Send request")
-	shown.Content.Resize(fyne.NewSize(500, 900))
-	return shown
+	expect.Equal(t, captions, []string{"The bed by the window", "", "The desk"})
 }
 
 func TestAskingForAnArrival(t *testing.T) {
-	m := quietRoom()
-	m.bookings[id(80)] = sent()
-	d, _, page := open(t, m, route.SetID("arrival", id(101)).SetID("instead", id(79)))
-	d.Do = func(marketplace.Command) (marketplace.Receipt, error) {
-		return marketplace.Receipt{Began: []marketplace.ID{id(80)}}, nil
-	}
-	shown := form(t, d, page, "Request this room")
-	uitest.Wants(t, shown.Content, "Who will stay?", "Ngozi Adeyemi", "7 December 2026", "21 December 2026", "The total rent is £192.00 (£96.00 a week).",
+	q := newQuietRoom(t)
+	earlier := q.Book(q.Room(q.Member("Ruth Adams")), q.ngozi, fortnight.From-q.Today())
+	w := q.open(q.forNgozi().SetID("instead", earlier))
+	form := w.requestForm(t)
+	uitest.Wants(t, form, "Who will stay?", "Ngozi Adeyemi", "1 February 2027", "15 February 2027", "The total rent is £192.00 (£96.00 a week).",
 		"needs to rest after night shifts, so ask the host whether the home is quiet during the day")
-	uitest.All[*xwidget.TextField](shown.Content)[0].SetText("Works nights at first.")
-	if shown.Verbs[1].Do() {
-		t.Error("the dialog closes before it is known that the request was sent")
-	}
-	want := marketplace.RequestBooking{Room: id(1), Arrivals: []marketplace.ID{id(101)}, Dates: marketplace.Range{From: dec(7), To: dec(21)}, Note: "Works nights at first."}
-	got, ok := d.Done[0].(marketplace.RequestBooking)
-	expect.Equal(t, ok, true)
-	expect.Equal(t, got.Room, want.Room)
-	expect.Equal(t, got.Arrivals, want.Arrivals)
-	expect.Equal(t, got.Dates, want.Dates)
-	expect.Equal(t, got.Note, want.Note)
-	expect.Equal(t, got.Instead, id(79))
-	if !d.Dialogs[0].Closed || len(d.Toasts) != 1 || d.Toasts[0] != "You have requested “Quiet double room near the hospital” for Ngozi Adeyemi." {
-		t.Errorf("closed %v, said %q", d.Dialogs[0].Closed, d.Toasts)
-	}
-	uitest.Wants(t, page, "You have requested this room for Ngozi Adeyemi from 7 December 2026 to 21 December 2026, 14 nights", "The host has until 24 November 2026, 09:00 to answer.")
-	uitest.Lacks(t, page, "Request this room")
-	tap(t, page, "View booking")
-	if r := d.Routes[0]; r.Page != ui.PageBooking || r.ID != id(80) {
-		t.Errorf("went to %v", r)
-	}
+	uitest.All[*xwidget.TextField](form)[0].SetText("Works nights at first.")
+	expect.Equal(t, w.LastDialog().Verbs[1].Do(), false, "the dialog must not close before the request is saved")
+
+	b := q.request()
+	expect.Equal(t, b.Fold.Facts.People, []m.ID{q.ngozi})
+	expect.Equal(t, b.Dates, fortnight)
+	expect.Equal(t, b.Note, "Works nights at first.")
+	expect.Equal(t, w.Done[0].(m.RequestBooking).Instead, earlier)
+	expect.Equal(t, w.LastDialog().Closed, true)
+	expect.Equal(t, w.Toasts, []string{"You have requested “" + quietTitle + "” for Ngozi Adeyemi."})
+	uitest.Wants(t, w.Page(), "You have requested this room for Ngozi Adeyemi from 1 February 2027 to 15 February 2027, 14 nights",
+		"The host has until 8 January 2027, 12:00 to answer.")
+	uitest.Lacks(t, w.Page(), "Request this room")
+	w.press(t, "View booking")
+	expect.Equal(t, w.Routes, []ui.Route{ui.ToID(ui.PageBooking, b.Booking)})
 }
 
 // TestTheOpenFormFollowsTheRoom has the host change the rent and block nights while a lead writes the request.
 func TestTheOpenFormFollowsTheRoom(t *testing.T) {
-	m := quietRoom()
-	d, s, page := open(t, m, route.Set("arrival", id(101).String()))
-	shown := form(t, d, page, "Request this room")
-	note := uitest.All[*xwidget.TextField](shown.Content)[0]
+	q := newQuietRoom(t)
+	w := q.open(q.forNgozi())
+	form := w.requestForm(t)
+	note := uitest.All[*xwidget.TextField](form)[0]
 	note.SetText("Works nights")
-	m.room.Week = 9800
-	s.(ui.Reloader).Reload(marketplace.Change{})
-	uitest.Wants(t, shown.Content, "The total rent is £196.00 (£98.00 a week).")
-	m.room.Blocks = append(slices.Clone(m.room.Blocks), marketplace.Block{Range: marketplace.Range{From: dec(10), To: dec(11)}})
-	s.(ui.Reloader).Reload(marketplace.Change{})
-	uitest.Wants(t, shown.Content, "Some of these nights are not available. Select different dates.")
-	if note.Text() != "Works nights" {
-		t.Errorf("the note is %q", note.Text())
-	}
+	q.Do(q.host, m.PriceRoom{Room: q.id, Week: 98_00})
+	w.reload()
+	uitest.Wants(t, form, "The total rent is £196.00 (£98.00 a week).")
+	q.block(m.Range{From: on(2, 4), To: on(2, 5)})
+	w.reload()
+	uitest.Wants(t, form, "Some of these nights are not available. Select different dates.")
+	expect.Equal(t, note.Text(), "Works nights")
 }
 
 func TestWhatIsMissingStandsAtItsField(t *testing.T) {
-	d, _, page := open(t, quietRoom(), route.Set("arrive", "").Set("leave", ""))
-	shown := form(t, d, page, "Request this room")
-	shown.Verbs[1].Do()
-	uitest.Wants(t, shown.Content, "Error: Select who will stay.", "Error: Enter the dates of the stay.")
-	expect.Len(t, d.Done, 0)
-	who := uitest.All[*xwidget.Select](shown.Content)[0]
-	who.SetValue(id(102).String())
-	who.OnChanged(who.Options[1])
-	uitest.Wants(t, shown.Content, "9 December 2026", "19 December 2026") // as this arrival needs them
-	shown.Verbs[1].Do()
-	expect.Len(t, d.Done, 1)
+	q := newQuietRoom(t)
+	mei := q.Guest("Mei", 29)
+	w := q.open(q.undated())
+	form := w.requestForm(t)
+	w.send(t)
+	uitest.Wants(t, form, "Error: Select who will stay.", "Error: Enter the dates of the stay.")
+	expect.Len(t, w.Done, 0)
+	uitest.Choose(t, w.Desk, "Mei Example")
+	uitest.Wants(t, form, "3 February 2027", "3 March 2027") // as this arrival needs them
+	w.send(t)
+	expect.Equal(t, q.request().Fold.Facts.People, []m.ID{mei})
 }
 
 func TestARefusalIsASentenceInTheForm(t *testing.T) {
-	for _, tc := range []struct {
-		name string
-		err  *marketplace.Error
-	}{
-		{"of the nights", marketplace.Errorf(marketplace.NotFree, "The room is not free for all nights. It is free from 31 December 2026.").On("dates")},
-		{"of the people", marketplace.Errorf(marketplace.Refused, "Ngozi Adeyemi has a room on some of these nights already.").On("arrivals")},
-		{"of the note", marketplace.Errorf(marketplace.Invalid, "The note is too long.").On("note")},
-		{"of the rent", marketplace.Errorf(marketplace.OverCap, "The rent of this room is over the cap now in force.")},
+	q := newQuietRoom(t)
+	for name, refusal := range map[string]*m.Error{
+		"of the nights": m.Errorf(m.NotFree, "The room is not free for all nights. It is free from 25 February 2027.").On("dates"),
+		"of the people": m.Errorf(m.Refused, "Ngozi Adeyemi has a room on some of these nights already.").On("arrivals"),
+		"of the note":   m.Errorf(m.Invalid, "The note is too long.").On("note"),
+		"of the rent":   m.Errorf(m.OverCap, "The rent of this room is over the cap now in force."),
 	} {
-		t.Run(tc.name, func(t *testing.T) {
-			d, _, page := open(t, quietRoom(), route.Set("arrival", id(101).String()))
-			d.Do = func(marketplace.Command) (marketplace.Receipt, error) { return marketplace.Receipt{}, tc.err }
-			shown := form(t, d, page, "Request this room")
-			if shown.Verbs[1].Do() || shown.Closed {
-				t.Error("the dialog closes")
-			}
-			uitest.Wants(t, shown.Content, tc.err.Message)
-			d.Do = nil
-			shown.Verbs[1].Do()
-			uitest.Lacks(t, shown.Content, tc.err.Message)
-			if !d.Dialogs[0].Closed {
-				t.Error("the dialog stays when the request is sent after all")
-			}
-		})
+		w := q.open(q.forNgozi())
+		store, form := w.Do, w.requestForm(t)
+		w.Do = func(m.Command) (m.Receipt, error) { return m.Receipt{}, refusal }
+		expect.Equal(t, w.LastDialog().Verbs[1].Do() || w.LastDialog().Closed, false, name)
+		uitest.Wants(t, form, refusal.Message)
+
+		w.Do = store
+		w.send(t)
+		uitest.Lacks(t, form, refusal.Message)
+		expect.Equal(t, w.LastDialog().Closed, true, name)
+		q.Do(q.Founder, m.WithdrawBooking{Booking: q.request().Booking})
 	}
 }
 
 func TestTwoMayShare(t *testing.T) {
-	m := quietRoom()
-	m.room.Facts.Guests = 2
-	d, _, page := open(t, m, route.Set("arrival", id(101).String()))
-	shown := form(t, d, page, "Request this room")
-	uitest.Wants(t, shown.Content, "Who will share the room?", "Nobody else")
-	people := uitest.All[*xwidget.Select](shown.Content)
-	people[1].SetValue(id(102).String())
-	shown.Verbs[1].Do()
-	if c := d.Done[0].(marketplace.RequestBooking); !slices.Equal(c.Arrivals, []marketplace.ID{id(101), id(102)}) {
-		t.Errorf("asked for %v", c.Arrivals)
-	}
+	q := newQuietRoom(t, func(c *m.ListRoom) { c.Facts.Guests = 2 })
+	mei := q.Guest("Mei", 27)
+	w := q.open(q.forNgozi())
+	form := w.requestForm(t)
+	uitest.Wants(t, form, "Who will share the room?", "Nobody else")
+	uitest.All[*xwidget.Select](form)[1].SetValue(mei.String())
+	w.send(t)
+	expect.Equal(t, q.request().Fold.Facts.People, []m.ID{q.ngozi, mei})
 }
 
-func TestNobodyWaits(t *testing.T) {
-	m := quietRoom()
-	m.arrivals = nil
-	d, _, page := open(t, m, route, func(d *uitest.Desk) { d.SayYes = true })
-	tap(t, page, "Request this room")
-	expect.Len(t, d.Asked, 1)
-	expect.Equal(t, d.Routes[0].Page, ui.PageArrivals)
-}
+func TestALeadAsksOnlyForTheirOwnArrivalsWhoNeedABed(t *testing.T) {
+	q := newQuietRoom(t)
+	lead := q.Join("Tom Price", "RTP", m.RoleLead)
+	other := q.As(lead)
+	other.Book(q.Room(q.Member("Ruth Adams")), other.Guest("Jun", 27), 27)
+	w := open(q.Scheme, lead, q.route())
+	uitest.Lacks(t, w.Page(), "For coordinators")
+	w.SayYes = true
+	w.press(t, "Request this room")
+	expect.Len(t, w.Asked, 1)
+	expect.Equal(t, w.Asked[0].Title, "Nobody is waiting for a room")
+	expect.Equal(t, w.Routes, []ui.Route{ui.To(ui.PageArrivals)})
 
-func TestWhoAsksAndForWhom(t *testing.T) {
-	lead := func(d *uitest.Desk) { d.Person.Roles = marketplace.RoleLead }
-	m := quietRoom()
-	_, _, page := open(t, m, route, lead)
-	uitest.Wants(t, page, "Request this room")
-	uitest.Lacks(t, page, "For coordinators")
-	tap(t, page, "Request this room")
-	f := m.filters[0]
-	expect.Equal(t, f.Org, "RA2")
-	expect.Equal(t, f.NeedsBed, true)
-	_, _, page = open(t, m, route, func(d *uitest.Desk) { d.Person.Roles = marketplace.RoleHost })
-	uitest.Lacks(t, page, "Request this room", "For coordinators")
+	other.Guest("Mei", 27)
+	offered := uitest.All[*xwidget.Select](w.requestForm(t))[0].Options
+	expect.Len(t, offered, 1)
+	expect.Equal(t, offered[0].Label, "Mei Example")
+	uitest.Lacks(t, open(q.Scheme, q.host, q.route()).Page(), "Request this room", "For coordinators")
 }
 
 // outbox is the app with a mail program that takes or refuses links.
@@ -278,169 +250,167 @@ func (o *outbox) OpenURL(u *url.URL) error {
 	return o.err
 }
 
-func TestSomebodyOfOursIsAskedForAlready(t *testing.T) {
-	m := quietRoom()
-	m.room.Busy[2].Who = "Mei Lin"
-	_, _, page := open(t, m, route)
-	uitest.Wants(t, page, "Some of these nights have been requested for Mei Lin.")
-}
-
 func TestTheLetterToTheHost(t *testing.T) {
-	m := quietRoom()
-	m.bookings[id(80)] = sent()
-	d, _, page := open(t, m, route.Set("arrival", id(101).String()))
-	d.Do = func(marketplace.Command) (marketplace.Receipt, error) {
-		return marketplace.Receipt{Began: []marketplace.ID{id(80)}}, nil
-	}
-	form(t, d, page, "Request this room").Verbs[1].Do()
+	q := newQuietRoom(t)
+	q.Do(q.host, m.SetContact{Email: new("host@example.org")})
+	w := q.sendRequest()
 	before := fyne.CurrentApp()
 	mail := &outbox{App: before}
 	fyne.SetCurrentApp(mail)
 	t.Cleanup(func() { fyne.SetCurrentApp(before) })
 
-	uitest.Wants(t, page, "on the Requests page")
-	tap(t, page, "Email the host")
-	verbs := d.Dialogs[len(d.Dialogs)-1].Verbs
+	uitest.Wants(t, w.Page(), "on the Requests page")
+	w.press(t, "Email the host")
+	verbs := w.LastDialog().Verbs
 	verbs[1].Do()
-	if len(mail.opened) != 1 || mail.opened[0].Scheme != "mailto" || !strings.HasPrefix(mail.opened[0].String(), "mailto:host@example.org?subject=") {
-		t.Fatalf("opened %v", mail.opened)
-	}
+	expect.Len(t, mail.opened, 1)
+	expect.Contains(t, mail.opened[0].String(), "mailto:host@example.org?subject=")
 	verbs[0].Do()
 	text := before.Clipboard().Content()
-	for _, want := range []string{"Hello Amara Obi,\n\nCan a nurse stay in your room", "Quiet double room near the hospital", "14 nights", "GBP 96.00 a week. The trust has not yet recorded who pays the rent.", "Siân Rees\nRoyal Surrey NHS Foundation Trust"} {
-		if !strings.Contains(text, want) {
-			t.Errorf("the text does not say %q: %s", want, text)
-		}
+	for _, want := range []string{
+		"Hello Amara,\n\nCould a nurse stay with you for 14 nights?", "Arrives: Monday 1 February 2027", "Rent: £96 a week including bills",
+		"Who pays: Not recorded yet", "Recruitment lead: Maya Okafor, Royal Surrey",
+	} {
+		expect.Contains(t, text, want)
 	}
-	if strings.Contains(text, "Ngozi") {
-		t.Error("the text names the guest")
-	}
-	mail.err = marketplace.Errorf(marketplace.Unavailable, "no mail")
-	if verbs[1].Do() || !strings.Contains(marketplace.Sentence(d.Failed[0]), "Copy the text") {
-		t.Errorf("without a mail program it said %q", d.Failed)
-	}
+	expect.Lacks(t, text, "Ngozi")
+
+	mail.err = m.Errorf(m.Unavailable, "no mail")
+	expect.Equal(t, verbs[1].Do(), false)
+	expect.Contains(t, m.Sentence(w.Failed[0]), "Copy the text")
 }
 
 func TestARequestThatWasTakenBack(t *testing.T) {
-	m := quietRoom()
-	m.bookings[id(80)] = sent()
-	d, s, page := open(t, m, route.Set("arrival", id(101).String()))
-	d.Do = func(marketplace.Command) (marketplace.Receipt, error) {
-		return marketplace.Receipt{Began: []marketplace.ID{id(80)}}, nil
-	}
-	form(t, d, page, "Request this room").Verbs[1].Do()
-	uitest.Wants(t, page, "You have requested this room")
-	b := sent()
-	b.State = marketplace.StateWithdrawn
-	m.bookings[id(80)] = b
-	s.(ui.Reloader).Reload(marketplace.Change{})
-	uitest.Lacks(t, page, "You have requested this room")
+	q := newQuietRoom(t)
+	w := q.sendRequest()
+	uitest.Wants(t, w.Page(), "You have requested this room")
+	q.Do(q.Founder, m.WithdrawBooking{Booking: q.request().Booking})
+	w.reload()
+	uitest.Lacks(t, w.Page(), "You have requested this room")
 }
 
 func TestSuspending(t *testing.T) {
-	m := quietRoom()
-	d, s, page := open(t, m, route)
-	tap(t, page, "Suspend this room")
-	shown := &d.Dialogs[0]
-	shown.Verbs[1].Do()
-	uitest.Wants(t, shown.Content, "Error: Select a reason.", "Stop placements")
-	uitest.Lacks(t, shown.Content, marketplace.ReasonSafety.Label())
-	uitest.All[*xwidget.RadioGroup](shown.Content)[0].SetValue(marketplace.ReasonHomeRepairs.String())
-	shown.Verbs[1].Do()
-	expect.Equal[any](t, d.Done[0], marketplace.MoveRoom{Room: id(1), To: marketplace.RoomSuspended, Reason: marketplace.ReasonHomeRepairs})
-	expect.Equal(t, d.Dialogs[0].Closed, true)
-	m.room.StateNow, m.room.Reason = marketplace.RoomSuspended, marketplace.ReasonHomeRepairs
-	s.(ui.Reloader).Reload(marketplace.Change{})
-	uitest.Wants(t, page, "A coordinator has suspended this room. Reason: repairs in the home.")
-	tap(t, page, "Lift suspension")
-	expect.Equal[any](t, d.Done[1], marketplace.MoveRoom{Room: id(1), To: marketplace.RoomLive})
+	q := newQuietRoom(t)
+	w := q.open(q.route())
+	w.press(t, "Suspend this room")
+	uitest.Answer(t, w.Desk, "Suspend room")
+	uitest.Wants(t, w.LastDialog().Content, "Error: Select a reason.", "Stop placements")
+	uitest.Lacks(t, w.LastDialog().Content, m.ReasonSafety.Label())
+	uitest.Choose(t, w.Desk, m.ReasonHomeRepairs.Label())
+	uitest.Answer(t, w.Desk, "Suspend room")
+	expect.Equal(t, w.LastDialog().Closed, true)
+	w.reload()
+	uitest.Wants(t, w.Page(), "A coordinator has suspended this room. Reason: repairs in the home.")
+	w.press(t, "Lift suspension")
+	expect.Equal(t, q.Listing(q.id).StateNow, m.RoomLive)
 }
 
 func TestARefusedSuspension(t *testing.T) {
-	d, _, page := open(t, quietRoom(), route)
-	d.Do = func(marketplace.Command) (marketplace.Receipt, error) {
-		return marketplace.Receipt{}, marketplace.Errorf(marketplace.Refused, "This listing’s status is already “Suspended”.")
-	}
-	tap(t, page, "Suspend this room")
-	uitest.All[*xwidget.RadioGroup](d.Dialogs[0].Content)[0].SetValue("price")
-	d.Dialogs[0].Verbs[1].Do()
-	uitest.Wants(t, d.Dialogs[0].Content, "This listing’s status is already “Suspended”.")
-	if d.Dialogs[0].Closed {
-		t.Error("the dialog closes on a refusal")
-	}
+	q := newQuietRoom(t)
+	w := q.open(q.route())
+	w.press(t, "Suspend this room")
+	q.Do(q.Founder, m.MoveRoom{Room: q.id, To: m.RoomSuspended, Reason: m.ReasonOther})
+	uitest.Choose(t, w.Desk, m.ReasonPrice.Label())
+	uitest.Answer(t, w.Desk, "Suspend room")
+	uitest.Wants(t, w.LastDialog().Content, "This listing’s status is already “Suspended”.")
+	expect.Equal(t, w.LastDialog().Closed, false)
+}
+
+// incomplete makes a room one that was imported without its safety dates.
+func incomplete(c *m.ListRoom) {
+	c.Facts.Pending, c.Facts.Import, c.Safety = true, m.ImportKey(m.AggregateRoom, "list", "R1"), m.RoomSafety{}
+}
+
+func TestALeadChangesAListingThatTheyManage(t *testing.T) {
+	s := smallscheme.New(t)
+	id := s.Room(s.Member("Ruth Adams"), incomplete)
+	w := open(s, s.Founder, searched(id))
+	uitest.Wants(t, w.Page(), "Address (shared with a guest’s leads", "Lane, Guildford GU2 7XX", "Incomplete listing", "the dates of the safety checks")
+	w.press(t, "Edit listing")
+	expect.Equal(t, w.Routes, []ui.Route{ui.ToID(ui.PageListRoom, id)})
 }
 
 func TestTheHostChangesTheListing(t *testing.T) {
-	m := quietRoom()
-	m.room.Mine, m.room.Address, m.room.Facts.Pending, m.room.Facts.Guards, m.room.Facts.Host = true, "1 Mill Lane, Guildford", true, marketplace.Furnished, id(1)
-	d, _, page := open(t, m, route)
-	uitest.Wants(t, page, "Address (shared with a guest’s leads", "1 Mill Lane, Guildford", "Incomplete listing", "the dates of the safety checks")
-	tap(t, page, "Edit listing")
-	if r := d.Routes[0]; r != ui.ToID(ui.PageListRoom, id(1)) {
-		t.Errorf("went to %v", r)
-	}
+	q := newQuietRoom(t)
+	w := open(q.Scheme, q.host, q.route())
+	uitest.Wants(t, w.Page(), "Address (shared with a guest’s leads", "Lane, Guildford GU2 7XX")
+	w.press(t, "Edit listing")
+	expect.Equal(t, w.Routes, []ui.Route{ui.ToID(ui.PageListRoom, q.id)})
 }
 
 func TestResidencesHaveNoLodgers(t *testing.T) {
-	m := quietRoom()
-	m.room.Facts.Supply, m.room.HostName, m.room.HostOrgName = marketplace.SupplyUniversity, "", "University of Surrey"
-	_, _, page := open(t, m, route)
+	s := smallscheme.New(t)
+	s.Do(s.Founder, m.RecordOrganisation{Code: "UNIS", Name: "University of Surrey", Type: m.OrgUniversity})
+	id := s.Room(s.Founder.Person, func(c *m.ListRoom) {
+		c.Facts.Supply, c.Facts.HostOrg, c.Facts.Home = m.SupplyUniversity, "UNIS", m.ID{}
+	})
+	page := open(s, s.Founder, searched(id)).Page()
 	uitest.Wants(t, page, "No right to rent check is needed", "University of Surrey", "University residence", "About the property")
 	uitest.Lacks(t, page, "Excluded occupier")
 }
 
+// unreadable cannot read a room while it has an error.
+type unreadable struct {
+	*sqlite.Store
+	err error
+}
+
+func (s *unreadable) RoomDetail(ctx context.Context, id m.ID) (m.RoomDetail, error) {
+	detail, err := s.Store.RoomDetail(ctx, id)
+	return detail, cmp.Or(s.err, err)
+}
+
 func TestARoomThatCannotBeShown(t *testing.T) {
-	_, _, page := open(t, quietRoom(), ui.ToID(ui.PageRoom, id(9)))
-	uitest.Wants(t, page, "Room not found", "Check the list again.")
-	m := quietRoom()
-	m.err = marketplace.Errorf(marketplace.Unavailable, "The disk cannot be read. Try again.")
-	_, _, page = open(t, m, route)
-	uitest.Wants(t, page, "The room could not be loaded", "The disk cannot be read. Try again.")
-	m.err = nil
-	tap(t, page, "Try again")
-	uitest.Wants(t, page, "Quiet double room near the hospital", "Request this room")
+	q := newQuietRoom(t)
+	uitest.Wants(t, q.open(ui.ToID(ui.PageRoom, m.ID{9})).Page(), "Room not found", "Check the list again.")
+
+	d, store := q.Desk(q.Founder), &unreadable{q.Founder.Store, m.Errorf(m.Unavailable, "The disk cannot be read. Try again.")}
+	d.Put(room.New(d, store, q.route()))
+	uitest.Wants(t, d.Page(), "The room could not be loaded", "The disk cannot be read. Try again.")
+	store.err = nil
+	uitest.Press(t, d, "Try again")
+	uitest.Wants(t, d.Page(), quietTitle, "Request this room")
 }
 
 func TestReloadKeepsTheChosenNights(t *testing.T) {
-	m := quietRoom()
-	_, s, page := open(t, m, route)
-	calendar := uitest.All[*xwidget.OccupancyCalendar](page)[0]
-	calendar.OnRange(dec(1).Time(), dec(9).Time())
-	m.room.Week = 9000
-	s.(ui.Reloader).Reload(marketplace.Change{})
-	uitest.Wants(t, page, "£102.86 for 8 nights", "£90.00 a week")
-	if uitest.All[*xwidget.OccupancyCalendar](page)[0] != calendar {
-		t.Error("the calendar was made anew")
-	}
-	if n := len(s.(ui.Helper).Help()); n < 3 || n > 6 {
-		t.Errorf("%d paragraphs of help", n)
-	}
+	q := newQuietRoom(t)
+	w := q.open(q.route())
+	calendar := w.calendar()
+	calendar.OnRange(on(2, 1).Time(), on(2, 9).Time())
+	q.Do(q.host, m.PriceRoom{Room: q.id, Week: 90_00})
+	w.reload()
+	uitest.Wants(t, w.Page(), "£102.86 for 8 nights", "£90.00 a week")
+	expect.Equal(t, w.calendar() == calendar, true, "the calendar must be reused")
+	paragraphs := len(w.screen.(ui.Helper).Help())
+	expect.AtLeast(t, paragraphs, 3)
+	expect.AtMost(t, paragraphs, 6)
 }
 
 func TestARouteOpensTheRequestFormOnce(t *testing.T) {
-	d, s, _ := open(t, quietRoom(), route.Set("arrival", id(101).String()).Set("do", "request"))
-	s.(ui.Reloader).Reload(marketplace.Change{})
-	if len(d.Dialogs) != 1 || len(d.Done) > 0 {
-		t.Errorf("opened %d forms, and did %v", len(d.Dialogs), d.Done)
-	}
+	q := newQuietRoom(t)
+	w := q.open(q.forNgozi().Set("do", "request"))
+	w.reload()
+	expect.Len(t, w.Dialogs, 1)
+	expect.Len(t, w.Done, 0)
 }
 
 func TestNightsThatTheHostGaveUpAreNotShownAsAvailable(t *testing.T) {
-	m := quietRoom()
-	m.room.Bookings = append(m.room.Bookings, &marketplace.Booking{
-		State: marketplace.StateCancelled, Reason: marketplace.ReasonHostUnavailable,
-		Dates: marketplace.Range{From: dec(7), To: dec(21)}, EndedAt: marketplace.InstantOf(dec(1).Time()),
-	})
-	_, _, page := open(t, m, route)
+	q := newQuietRoom(t)
+	booking := q.Book(q.id, q.ngozi, fortnight.From-q.Today())
+	q.Do(q.host, m.CancelBooking{Booking: booking, Reason: m.ReasonHostUnavailable})
+	page := q.open(q.route()).Page()
 	uitest.Wants(t, page, "Host may be unavailable")
 	uitest.Lacks(t, page, "Available on these nights")
 }
 
 func TestAWarningAboutTracingDoesNotBlameTheRoom(t *testing.T) {
-	m := quietRoom()
-	m.arrivals[0].Traceable = true
-	d, _, page := open(t, m, route.SetID("arrival", m.arrivals[0].Arrival))
-	shown := form(t, d, page, "Request this room")
-	uitest.Wants(t, shown.Content, "This booking could be traced")
-	uitest.Lacks(t, shown.Content, "may not be suitable")
+	q := newQuietRoom(t)
+	stopped := q.Join("Hana Host", "RA2", m.RoleHost).Person
+	q.Book(q.Room(stopped), q.ngozi, fortnight.From-q.Today())
+	q.Do(q.Founder, safety.StopPlacements{Subject: stopped})
+	w := q.open(q.forNgozi())
+	w.press(t, "Request this room")
+	uitest.Button(w.LastDialog().Content, "Book in Settle anyway").Tapped(nil)
+	uitest.Wants(t, w.LastDialog().Content, "This booking could be traced")
+	uitest.Lacks(t, w.LastDialog().Content, "may not be suitable")
 }

@@ -4,40 +4,30 @@ import (
 	"testing"
 
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/room"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/smallscheme"
+	"settle.example/settle/internal/test/storetest"
 	m "settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/safety"
 )
 
 func TestALeadSeesAnswersAndAStopButTheHostDoesNot(t *testing.T) {
-	w, f := markettest.NewWorld(t), quietRoom()
-	lead, host := w.Join("Lea Lead", "RA2", m.RoleLead), w.Join("Hana Host", "RA2", m.RoleHost|m.RoleLead)
-	f.room.ID, f.room.Facts.Host = host.Room(), host.Person
-	booking := lead.Booked(host, f.room.ID, lead.Arrival(), w.Stay(35, 28))
-	as := func(user *markettest.Device) *uitest.Desk {
-		d := uitest.New(t)
-		d.Person.Actor, d.Do = user.View().Actor(), user.Try
-		var err error
-		f.room.Clearance, err = w.Room(f.room.ID).Clearance(user.View())
-		expect.NoError(t, err)
-		d.Put(room.New(d, struct {
-			*fake
-			safety.Source
-		}{f, user}, ui.ToID(ui.PageRoom, f.room.ID)))
-		return d
-	}
+	s := smallscheme.New(t)
+	lead, host := s.Join("Lea Lead", "RA2", m.RoleLead), s.Join("Hana Host", "RA2", m.RoleHost|m.RoleLead)
+	id := s.Room(host.Person)
+	booking := s.As(lead).Book(id, s.As(lead).Guest("Ngozi", 35), 35)
+	as := func(user *storetest.Computer) window { return open(s, user, ui.ToID(ui.PageRoom, id)) }
 	before := uitest.Said(as(host).Page())
-	lead.Do(safety.Answers{Booking: booking, From: m.SideGuest, Safe: m.WishYes, Going: safety.GoingBadly})
-	d := as(lead)
-	uitest.Wants(t, d.Page(), "has not been approved yet", "Going badly.", "Request this room")
-	uitest.Press(t, d, "Stop placements")
-	d.Dialogs[0].Verbs[1].Do()
 
-	d = as(lead)
-	uitest.Wants(t, d.Page(), m.NotAvailable)
-	uitest.Lacks(t, d.Page(), "Request this room", "Stop placements")
+	s.Do(lead, safety.Answers{Booking: booking, From: m.SideGuest, Safe: m.WishYes, Going: safety.GoingBadly})
+	w := as(lead)
+	uitest.Wants(t, w.Page(), "has not been approved yet", "Going badly.", "Request this room")
+	w.press(t, "Stop placements")
+	w.LastDialog().Verbs[1].Do()
+
+	w = as(lead)
+	uitest.Wants(t, w.Page(), m.NotAvailable)
+	uitest.Lacks(t, w.Page(), "Request this room", "Stop placements")
 	expect.Equal(t, uitest.Said(as(host).Page()), before)
 }

@@ -9,6 +9,7 @@ import (
 
 func TestFilesOnTheWindowAreTakenOrSpokenOf(t *testing.T) {
 	const none = "You cannot drag files onto this page."
+	first := newBench(t, everything, ui.InlineWork())
 	for _, c := range []struct {
 		name  string
 		page  ui.Page
@@ -24,7 +25,7 @@ func TestFilesOnTheWindowAreTakenOrSpokenOf(t *testing.T) {
 		{"two files on it", ui.PageSharing, []string{"/tmp/a", "/tmp/b"}, "", 2},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			b := newBench(t, everything, ui.InlineWork())
+			b := first.reopen(t)
 			b.Go(ui.To(c.page))
 			b.drop(c.files...)
 			if c.says != "" {

@@ -19,6 +19,7 @@ func TestAFinishedJobReturnsToThePageThatItBeganOn(t *testing.T) {
 	press := func(b *bench, label string) { uitest.Button(b.w.Canvas().Overlays().Top(), label).OnTapped() }
 	save := func(b *bench) { open(b); press(b, "Save") }
 	booked := func(b *bench) { ui.Finished(b.Shell) }
+	first := newBench(t, everything, ui.InlineWork())
 	for name, c := range map[string]struct {
 		visits []ui.Route
 		job    func(*bench)
@@ -37,7 +38,7 @@ func TestAFinishedJobReturnsToThePageThatItBeganOn(t *testing.T) {
 		"after going elsewhere":   {[]ui.Route{find, record}, booked, record},
 	} {
 		t.Run(name, func(t *testing.T) {
-			b := newBench(t, everything, ui.InlineWork())
+			b := first.reopen(t)
 			for _, route := range append([]ui.Route{start}, c.visits...) {
 				b.Go(route)
 			}

@@ -11,7 +11,8 @@ import (
 )
 
 func TestSpeakUpNeedsNoRoleAndStaysOutOfTheHistory(t *testing.T) {
-	b := newBench(t, 0, ui.InlineWork())
+	b := newBench(t, marketplace.RoleHost, ui.InlineWork())
+	b.setRoles("RA2", 0)
 	test.Tap(b.item("Speak up"))
 	expect.Equal(t, b.item("Speak up").Selected, true)
 	b.Go(ui.To(ui.PageFind))

@@ -1,7 +1,6 @@
 package ui_test
 
 import (
-	"context"
 	"testing"
 
 	"fyne.io/fyne/v2"
@@ -10,11 +9,10 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
 )
-
-func (s *store) PeopleErased(context.Context) (int, error) { return s.erased, nil }
 
 // keepable is a page that can be shown again.
 type keepable struct {
@@ -101,22 +99,31 @@ func TestAFormThatCannotBeKeptIsAskedAbout(t *testing.T) {
 	}
 }
 
+func (b *bench) erases(c marketplace.Command) {
+	b.t.Helper()
+	b.scheme.Do(b.user, c)
+	b.store.changed(marketplace.Change{Kinds: []marketplace.AggregateKind{marketplace.AggregateErasure}})
+}
+
 func TestKeptPagesGoWithAnErasedPersonOrALostRole(t *testing.T) {
 	for name, tc := range map[string]struct {
-		change    func(*store)
+		change    func(*bench)
 		formStays bool
 	}{
-		"person": {change: func(s *store) { s.erased++ }},
-		"role":   {change: func(s *store) { s.me.Roles &^= marketplace.RoleRegistrar }},
-		"note":   {change: func(*store) {}, formStays: true},
+		"person": {change: func(b *bench) { b.erases(marketplace.EraseSubject{Subject: b.scheme.Guest("Ada", 30)}) }},
+		"role":   {change: func(b *bench) { b.setRoles("RA2", everything&^marketplace.RoleRegistrar) }},
+		"note": {formStays: true, change: func(b *bench) {
+			note := b.scheme.Do(b.user, diary.Add{About: diary.Nobody, Text: "Order SIM cards"}).Began[0]
+			b.erases(diary.Erase{Note: note})
+		}},
 	} {
-		b := keepingBench(t)
+		b := colleaguesBench(t)
+		b.keeps = true
 		b.Go(ui.To(ui.PageBookings))
 		list := b.page
 		form := b.halfFill(record(1))
 		b.Go(record(2))
-		tc.change(b.store)
-		b.store.changed(marketplace.Change{Kinds: []marketplace.AggregateKind{marketplace.AggregateErasure}})
+		tc.change(b)
 		if !tc.formStays {
 			expect.Contains(t, b.all(), "Your unsaved work on 1")
 		}

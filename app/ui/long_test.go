@@ -52,7 +52,8 @@ func TestWhatFailedIsForgottenOnceItIsTriedAgain(t *testing.T) {
 }
 
 func TestLongIsCancelled(t *testing.T) {
-	defer goleak.VerifyNone(t, goleak.IgnoreCurrent())
+	earlier := goleak.IgnoreCurrent()
+	t.Cleanup(func() { goleak.VerifyNone(t, earlier) }) // once the store has closed
 	todo := make(chan func(), 100)
 	work := ui.NewWork(context.Background(), func(f func()) { todo <- f })
 	b := newBench(t, everything, work)

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/test"
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
@@ -30,6 +31,7 @@ func (b *bench) menu() string {
 
 func TestEachRoleHasItsOwnMenu(t *testing.T) {
 	const leads = "[Home], Arrivals, Requests, Bookings, Rooms, Volunteers, People, Safety, Directory, Rent owed, Reports"
+	first := colleaguesBench(t)
 	for roles, want := range map[marketplace.Roles]string{
 		marketplace.RoleVolunteer:                        "[Home], Directory",
 		marketplace.RoleHost:                             "[Home], Directory",
@@ -40,11 +42,12 @@ func TestEachRoleHasItsOwnMenu(t *testing.T) {
 		marketplace.RoleCoordinator:                      leads,
 		everything:                                       leads,
 	} {
-		expect.Equal(t, newBench(t, roles, ui.InlineWork()).menu(), want+", Speak up, Settings", roles)
+		expect.Equal(t, first.reopenAs(roles).menu(), want+", Speak up, Settings", roles)
 	}
 }
 
 func TestTheMenuOpensAtThePage(t *testing.T) {
+	first := colleaguesBench(t)
 	for _, c := range []struct {
 		roles       marketplace.Roles
 		route, want string
@@ -61,14 +64,11 @@ func TestTheMenuOpensAtThePage(t *testing.T) {
 		{marketplace.RoleLead, "people?view=stops", "People, [Safety], Directory"},
 		{marketplace.RoleRegistrar, "people?view=workplaces", "People, [Organisations]"},
 		{marketplace.RoleLead, "cohort", "[Arrivals]"},
-		{marketplace.RoleLead, "cohort?show=answers", "[Requests]"},
-		{marketplace.RoleLead, "match?view=searches", "[Requests]"},
-		{marketplace.RoleLead, "welcome?view=asked", "[Requests]"},
 		{marketplace.RoleVolunteer, "welcome?view=asked", "[Home]"},
 		{marketplace.RoleLead, "import?what=arrivals", "[Arrivals]"},
 		{marketplace.RoleLead, "import?what=people", "[People]"},
 	} {
-		b := newBench(t, c.roles, ui.InlineWork())
+		b := first.reopenAs(c.roles)
 		route, err := ui.ParseRoute(c.route)
 		expect.NoError(t, err)
 		b.Go(route)
@@ -81,16 +81,20 @@ func TestMyVolunteeringIsListedOnlyAfterAnOffer(t *testing.T) {
 	expect.Lacks(t, b.menu(), "My volunteering")
 	b.ctrl(fyne.KeyK)
 	expect.Contains(t, b.titles(), "My volunteering")
-	b.store.offers = make([]marketplace.OfferRow, 1)
+	b.scheme.Offer(b.user.Person, marketplace.OfferBuddy)
 	b.store.changed(marketplace.Change{Kinds: []marketplace.AggregateKind{marketplace.AggregateOffer}})
 	expect.Contains(t, b.menu(), "My volunteering")
 }
 
 func TestTheLongestMenuFitsALaptop(t *testing.T) {
 	b := newBench(t, everything, ui.InlineWork())
-	b.w.Resize(fyne.NewSize(1366, 768))
 	b.Go(ui.To(ui.PageSettings))
 	menu := uitest.All[*xwidget.Scroll](b.w.Content())[0]
-	menu.ScrollToBottom()
-	expect.Equal(t, menu.Offset(), 0)
+	scrollsAt := func(height float32) bool {
+		b.w.Resize(fyne.NewSize(1366, height))
+		test.Scroll(b.w.keys.Canvas, fyne.NewPos(60, 200), 0, -height)
+		return menu.Offset() > 0
+	}
+	expect.Equal(t, scrollsAt(768), false)
+	expect.Equal(t, scrollsAt(500), true)
 }

@@ -57,9 +57,10 @@ func TestFailShowsASentence(t *testing.T) {
 		{"what the person cancelled", fmt.Errorf("export: %w", context.Canceled), ""},
 		{"nothing", nil, ""},
 	}
+	first := newBench(t, everything, ui.InlineWork())
 	for _, tc := range tests {
 		t.Run(tc.name, func(t *testing.T) {
-			b := newBench(t, everything, ui.InlineWork())
+			b := first.reopen(t)
 			before := b.all()
 			b.Fail(tc.err)
 			if tc.want == "" {
@@ -106,9 +107,10 @@ func TestAskIsAnswered(t *testing.T) {
 		{"Enter does what is harmless", ui.Question{Title: "Send it?", Verb: "Send"}, func(b *bench) { b.press(fyne.KeyReturn) }, 1},
 		{"the other has a word of its own", ui.Question{Title: "Send it?", Verb: "Send"}, func(b *bench) { b.click("Not now") }, 0},
 	}
+	first := newBench(t, everything, ui.InlineWork())
 	for _, tc := range tests {
 		t.Run(tc.name, func(t *testing.T) {
-			b := newBench(t, everything, ui.InlineWork())
+			b := first.reopen(t)
 			n := 0
 			b.Ask(tc.q, func() { n++ })
 			expect.Contains(t, b.over(), tc.q.Title)
@@ -170,16 +172,9 @@ func (b *bench) typeIn(s string) {
 	}
 }
 
-func TestAnActIsUndoneByAnAct(t *testing.T) {
-	b := newBench(t, everything, ui.InlineWork())
-	b.store.err = marketplace.Errorf(marketplace.NotAllowed, "Only the host may pause this room.")
-	b.Act(marketplace.MoveRoom{}, "Room paused.", nil)
-	expect.Contains(t, b.all(), "Only the host may pause this room.")
+func TestARefusedActIsReportedOnce(t *testing.T) {
+	b := newBench(t, marketplace.RoleVolunteer, ui.InlineWork())
+	b.Act(marketplace.MoveRoom{Room: b.scheme.Room(b.scheme.Member("Hana Host")), To: marketplace.RoomPaused}, "Room paused.", nil)
 	expect.Lacks(t, b.all(), "Room paused.")
-	if len(b.store.done) != 1 {
-		t.Errorf("did %d commands, want 1", len(b.store.done))
-	}
-	if strings.Count(b.all(), "Only the host") != 1 {
-		t.Error("told twice")
-	}
+	expect.Equal(t, strings.Count(b.all(), "The host has not claimed this room yet"), 1, b.all())
 }

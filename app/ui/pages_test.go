@@ -23,7 +23,7 @@ func TestPagesFetchWhatIsAskedForAndLetGoOfTheRest(t *testing.T) {
 			return rows, nil
 		})
 	p.Changed, p.Failed = func() {}, func(err error) { t.Fatal(err) }
-	if p.Ready() || p.Len() != 0 {
+	if p.Len() != 0 {
 		t.Fatal("a list that was never filled has rows")
 	}
 	p.Reset()

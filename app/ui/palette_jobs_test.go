@@ -25,8 +25,9 @@ func TestEveryJobStartsOnAPageThatItsRoleCanOpen(t *testing.T) {
 	for role := marketplace.RoleHost; role <= marketplace.RoleGuardian; role <<= 1 {
 		all = append(all, role)
 	}
+	first := colleaguesBench(t)
 	for _, roles := range all {
-		b := newBench(t, roles, ui.InlineWork())
+		b := first.reopenAs(roles)
 		b.ctrl(fyne.KeyK)
 		palette := b.top().(*xwidget.CommandPalette)
 		for _, job := range jobs.For(roles) {

@@ -9,8 +9,9 @@ import (
 )
 
 func TestOnlyContactsCanBeCopiedDuringABookingCall(t *testing.T) {
+	first := newBench(t, everything, ui.InlineWork())
 	for _, page := range []ui.Page{ui.PageFind, ui.PageBookings, ui.PageRoom} {
-		b := newBench(t, everything, ui.InlineWork())
+		b := first.reopen(t)
 		b.Go(ui.To(page))
 		hangUp := b.Dialog("Phone Ann Lee", xwidget.NewText(xwidget.Body, "For you only"))
 		b.ReadPage()

@@ -9,10 +9,12 @@ import (
 )
 
 func TestARemovedComputerClosesItsPages(t *testing.T) {
-	b := newBench(t, everything, ui.InlineWork())
+	b := colleaguesBench(t)
+	s := b.scheme
+	registrar := s.Join("Rita Rowe", "RA2", marketplace.RoleRegistrar)
 	b.Go(ui.To(ui.PageBookings))
 	b.page.unsaved = "Your message has not been sent."
-	b.store.me.Roles, b.store.me.Removed = 0, true
+	removal := s.Do(registrar, marketplace.RevokeDevice{Device: b.user.Store.Device()}).Refs[0]
 	b.store.changed(marketplace.Change{})
 	expect.Contains(t, b.all(), "This computer has been removed")
 	for _, gone := range []string{"Page bookings", "Bookings", "Speak up", "Your roles have changed"} {
@@ -24,18 +26,17 @@ func TestARemovedComputerClosesItsPages(t *testing.T) {
 	expect.Contains(t, b.all(), "Page sharing")
 
 	b.Go(ui.To(ui.PageFind))
-	b.store.me.Roles, b.store.me.Removed = everything, false
+	s.Do(s.Founder, marketplace.RevokeDevice{Device: removal.Device, LastGood: new(removal.Seq - 1)}) // a thief had removed it
 	b.store.changed(marketplace.Change{})
 	expect.Contains(t, b.all(), "Page find")
 }
 
 func TestLosingARoleReadsThePageAgainUnlessItHasUnsavedWork(t *testing.T) {
 	for unsaved, closed := range map[string]int{"": 1, "Your listing has not been saved.": 0} {
-		b := newBench(t, everything, ui.InlineWork())
+		b := colleaguesBench(t)
 		open := b.page
 		open.unsaved = unsaved
-		b.store.me.Roles = marketplace.RoleHost
-		b.store.changed(marketplace.Change{})
+		b.setRoles("RA2", marketplace.RoleHost)
 		expect.Equal(t, open.closed, closed, unsaved)
 	}
 }

@@ -63,12 +63,22 @@ func TestTheLineIsAlwaysThereAndOpensItsPage(t *testing.T) {
 	}
 }
 
+// confirmation is for a request that its host has accepted.
+func (b *bench) confirmation() marketplace.Command {
+	b.t.Helper()
+	s := b.scheme
+	booking := s.Request(s.Room(s.Member("Hana Host")), s.Guest("Ada", 30), 30)
+	s.Do(s.Founder, marketplace.AcceptBooking{Booking: booking, Via: marketplace.ViaPhone})
+	return marketplace.ConfirmBooking{Booking: booking}
+}
+
 func TestAnActWithADeadlineAsksFirstWhereTheClockIsFarOff(t *testing.T) {
 	b := newBench(t, everything, ui.InlineWork())
 	b.Share(ui.Sharing{Clock: marketplace.ClockOff{Ahead: 2 * time.Hour, Sure: true}}, time.Now())
+	confirm := b.confirmation()
 	for _, answer := range []string{"Not now", "Continue anyway"} {
 		var done, failed bool
-		b.Try(marketplace.ConfirmBooking{}, "", func(marketplace.Receipt) { done = true }, func(error) { failed = true })
+		b.Try(confirm, "", func(marketplace.Receipt) { done = true }, func(error) { failed = true })
 		if done || failed {
 			t.Fatal("it does not ask")
 		}
@@ -83,7 +93,7 @@ func TestConfirmingAsksFirstWithoutRecentNews(t *testing.T) {
 	b := newBench(t, everything, ui.InlineWork())
 	b.Share(ui.Sharing{Stale: "There is no news."}, time.Now())
 	done := false
-	b.Act(marketplace.Batch{Commands: []marketplace.Command{marketplace.ConfirmBooking{}}}, "", func(marketplace.Receipt) { done = true })
+	b.Act(marketplace.Batch{Commands: []marketplace.Command{b.confirmation()}}, "", func(marketplace.Receipt) { done = true })
 	if done {
 		t.Fatal("it does not ask")
 	}

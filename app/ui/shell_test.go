@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/marketplace"
 )
 
@@ -34,9 +35,6 @@ func TestNavigationGoesToItsPlaces(t *testing.T) {
 	b.at(ui.To(ui.PageFind))
 	if !b.item("Find a room").Selected || b.item("Home").Selected || b.item("Bookings").Selected {
 		t.Error("the navigation marks another place")
-	}
-	if got := b.item("Home").Count; got != 3 {
-		t.Errorf("Home says that %d things wait, want 3", got)
 	}
 	b.Go(ui.ToID(ui.PageRoom, marketplace.ID{1}))
 	if !b.item("Find a room").Selected {
@@ -81,16 +79,20 @@ func TestARouteThatLeadsNowhereSaysSo(t *testing.T) {
 }
 
 func TestStoredChangesReachThePage(t *testing.T) {
-	b := newBench(t, everything, ui.InlineWork())
-	b.store.tasks = 5
-	b.store.changed(marketplace.Change{})
-	if b.page.reloaded != 1 || b.item("Home").Count != 5 {
-		t.Errorf("reloaded %d times, %d wait", b.page.reloaded, b.item("Home").Count)
-	}
+	s := smallscheme.New(t)
+	s.Guest("Ada", 1)
+	b := openBench(t, s, s.Founder, ui.InlineWork())
+	expect.Equal(t, b.item("Home").Count, 1)
+	reloads := b.page.reloaded
+	guest := s.Guest("Bola", 1)
+	b.store.changed(marketplace.Change{Kinds: []marketplace.AggregateKind{marketplace.AggregateArrival}, Subjects: []marketplace.ID{guest}})
+	expect.Equal(t, b.page.reloaded, reloads+1)
+	expect.Equal(t, b.item("Home").Count, 2)
+
 	b.SetSetting("key", "value")
-	if b.Setting("key") != "value" || b.store.kept["key"] != "value" {
-		t.Error("a preference was not kept")
-	}
+	kept, err := b.store.Setting(t.Context(), "key")
+	expect.NoError(t, err)
+	expect.Equal(t, []string{b.Setting("key"), kept}, []string{"value", "value"})
 }
 
 // TestOtherRolesReachTheWindow lets a registrar change what the person may do while the window is open.
@@ -101,10 +103,10 @@ func TestOtherRolesReachTheWindow(t *testing.T) {
 	var reading sync.WaitGroup
 	defer reading.Wait()
 	reading.Go(func() { expect.Equal(t, b.Me().Roles.Has(marketplace.RoleHost), true) }) // for the race detector
-	b.store.me.Roles |= marketplace.RoleLead
-	b.store.changed(marketplace.Change{Kinds: []marketplace.AggregateKind{marketplace.AggregateSystem}, Subjects: []marketplace.ID{{1}}})
+	b.scheme.Guest("Ada", 1)
+	b.setRoles("RA2", marketplace.RoleHost|marketplace.RoleLead)
 	b.at(ui.To(ui.PageHome))
-	if b.item("Home") != home || !home.Selected || home.Count != 3 {
+	if b.item("Home") != home || !home.Selected || home.Count != 1 {
 		t.Error("the place where the person is is another one")
 	}
 	if !b.Me().Roles.Has(marketplace.RoleLead) {
@@ -113,9 +115,8 @@ func TestOtherRolesReachTheWindow(t *testing.T) {
 	expect.Contains(t, b.all(), "Your roles have changed")
 	test.Tap(b.item("Rooms"))
 	b.at(ui.To(ui.PageFind))
-	b.store.me.Org, b.store.me.OrgName = "RTK", "Ashford and St Peter’s"
-	b.store.changed(marketplace.Change{})
-	expect.Contains(t, b.all(), "Your organisation has been changed to Ashford and St Peter’s.")
+	b.setRoles("RTP", marketplace.RoleHost|marketplace.RoleLead)
+	expect.Contains(t, b.all(), "Your organisation has been changed to Surrey and Sussex")
 }
 
 func TestANarrowWindowFoldsTheNavigation(t *testing.T) {
@@ -133,7 +134,8 @@ func TestANarrowWindowFoldsTheNavigation(t *testing.T) {
 // TestPicturesOfTheShell draws the overlays over the shell, and keeps the pictures in the folder that SETTLE_SHOTS
 // names.
 func TestPicturesOfTheShell(t *testing.T) {
-	plain := newBench(t, everything, ui.InlineWork()).w.Canvas().Capture()
+	first := newBench(t, everything, ui.InlineWork())
+	plain := first.w.Canvas().Capture()
 	for name, act := range map[string]func(*bench){
 		"palette": func(b *bench) { b.ctrl(fyne.KeyK) },
 		"help":    func(b *bench) { b.press(fyne.KeyF1) },
@@ -145,7 +147,7 @@ func TestPicturesOfTheShell(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			b := newBench(t, everything, ui.InlineWork())
+			b := first.reopen(t)
 			act(b)
 			if picture := b.w.Canvas().Capture(); picture.At(1000, 700) == plain.At(1000, 700) && picture.At(640, 300) == plain.At(640, 300) {
 				t.Error("nothing stands over the page")

@@ -2,7 +2,6 @@ package ui_test
 
 import (
 	"context"
-	"maps"
 	"strings"
 	"testing"
 	"time"
@@ -16,48 +15,22 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/smallscheme"
+	"settle.example/settle/internal/test/storetest"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/sqlite"
 )
 
-// store is a Store that refuses or accepts all, and counts.
+// store leaves it to the test to announce changes, because the store itself does so later and on another goroutine.
 type store struct {
-	done    []marketplace.Command
-	err     error
-	kept    map[string]string
+	*sqlite.Store
 	changed func(marketplace.Change)
-	tasks   int
-	erased  int
-	me      marketplace.Me
-	offers  []marketplace.OfferRow
 }
-
-func (s *store) Offers(context.Context, marketplace.OfferFilter) ([]marketplace.OfferRow, error) {
-	return s.offers, nil
-}
-
-func (s *store) Do(_ context.Context, c marketplace.Command) (marketplace.Receipt, error) {
-	s.done = append(s.done, c)
-	return marketplace.Receipt{}, s.err
-}
-
-func (s *store) Dir() string { return "" }
 
 func (s *store) Subscribe(f func(marketplace.Change)) func() {
 	s.changed = f
 	return func() { s.changed = nil }
-}
-
-func (s *store) Me(context.Context) (marketplace.Me, error) { return s.me, nil }
-
-func (s *store) Today(context.Context) (marketplace.Today, error) {
-	return marketplace.Today{TotalTasks: s.tasks}, nil
-}
-
-func (s *store) Setting(_ context.Context, key string) (string, error) { return s.kept[key], nil }
-
-func (s *store) SetSetting(_ context.Context, key, value string) error {
-	s.kept[key] = value
-	return nil
 }
 
 // page is a screen with everything that a screen may have.
@@ -100,12 +73,14 @@ func (p *page) Commands() []xwidget.Command {
 // bench is a shell in a test window.
 type bench struct {
 	*ui.Shell
-	t     *testing.T
-	w     window
-	store *store
-	page  *page // the present one
-	taken []fyne.URI
-	keeps bool // new pages can be shown again
+	t      *testing.T
+	w      window
+	scheme *smallscheme.Scheme
+	user   *storetest.Computer
+	store  *store
+	page   *page // the present one
+	taken  []fyne.URI
+	keeps  bool // new pages can be shown again
 }
 
 // taker is a page that takes files.
@@ -118,12 +93,50 @@ func (p *taker) Dropped(files []fyne.URI) { *p.taken = append(*p.taken, files...
 
 const everything = marketplace.RoleHost | marketplace.RoleVolunteer | marketplace.RoleLead | marketplace.RoleCoordinator | marketplace.RoleRegistrar
 
+// newBench opens the window of a member of a new scheme.
 func newBench(t *testing.T, roles marketplace.Roles, work *ui.Work) *bench {
+	t.Helper()
+	s := smallscheme.New(t)
+	if roles == everything {
+		s.Do(s.Founder, marketplace.ChangeRoles{Person: s.Founder.Person, Org: "RA2", Roles: roles})
+		return openBench(t, s, s.Founder, work)
+	}
+	return openBench(t, s, s.Join("Siân Rees", "RA2", roles), work)
+}
+
+// colleaguesBench is for a user with every role, whom the founder can change or remove.
+func colleaguesBench(t *testing.T) *bench {
+	t.Helper()
+	s := smallscheme.New(t)
+	return openBench(t, s, s.Join("Siân Rees", "RA2", everything), ui.InlineWork())
+}
+
+// reopen opens a new window on the same store, for cases that change nothing in it.
+func (b *bench) reopen(t *testing.T) *bench {
+	t.Helper()
+	return openBench(t, b.scheme, b.user, ui.InlineWork())
+}
+
+// reopenAs is reopen for a user who now has other roles.
+func (b *bench) reopenAs(roles marketplace.Roles) *bench {
+	b.t.Helper()
+	b.scheme.Do(b.scheme.Founder, marketplace.ChangeRoles{Person: b.user.Person, Org: "RA2", Roles: roles})
+	return b.reopen(b.t)
+}
+
+// setRoles is the founder changing the user's organisation or roles.
+func (b *bench) setRoles(org string, roles marketplace.Roles) {
+	b.t.Helper()
+	b.scheme.Do(b.scheme.Founder, marketplace.ChangeRoles{Person: b.user.Person, Org: org, Roles: roles})
+	b.store.changed(marketplace.Change{Kinds: []marketplace.AggregateKind{marketplace.AggregateSystem}, Subjects: []marketplace.ID{b.user.Person}})
+}
+
+func openBench(t *testing.T, s *smallscheme.Scheme, user *storetest.Computer, work *ui.Work) *bench {
 	t.Helper()
 	uitest.Theme(look.Light)
 	fyne.CurrentApp().Clipboard().SetContent("")
 	t.Cleanup(work.Close)
-	b := &bench{t: t, w: newWindow(), store: &store{kept: map[string]string{}, tasks: 3}}
+	b := &bench{t: t, w: newWindow(), scheme: s, user: user, store: &store{Store: user.Store}}
 	t.Cleanup(b.w.Close)
 	b.w.SetPadded(false)
 	b.w.Resize(fyne.NewSize(1280, 800))
@@ -144,10 +157,13 @@ func newBench(t *testing.T, roles marketplace.Roles, work *ui.Work) *bench {
 			return made
 		}
 	}
-	b.store.me = marketplace.Me{Actor: marketplace.Actor{Person: marketplace.ID{1}, Roles: roles}, Name: "Siân Rees"}
+	me, err := user.Me(t.Context())
+	expect.NoError(t, err)
+	reference, err := user.Reference(t.Context())
+	expect.NoError(t, err)
 	b.Shell = ui.New(ui.Options{
-		Window: b.w, Store: b.store, Finder: crowd{}, Work: work, Makers: makers, Settings: maps.Clone(b.store.kept), Me: b.store.me,
-		Now:             func() time.Time { return time.Date(2026, 11, 21, 9, 0, 0, 0, time.UTC) },
+		Window: b.w, Store: b.store, Finder: user.Store, Work: work, Makers: makers, Settings: map[string]string{}, Me: me, Reference: reference,
+		Now:             func() time.Time { return s.Now },
 		ConcernsWaiting: func(context.Context) (int, error) { return 2, nil },
 		Invitation: func(path string) error {
 			if strings.HasSuffix(path, ".inv") {

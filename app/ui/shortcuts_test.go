@@ -1,8 +1,6 @@
 package ui_test
 
 import (
-	"context"
-	"slices"
 	"strings"
 	"testing"
 
@@ -12,16 +10,37 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/written"
 )
 
-// titles is what the open palette offers.
+// titles is what the open palette offers, as a screen reader hears it while the user goes down the list.
 func (b *bench) titles() string {
+	b.t.Helper()
 	p, ok := b.top().(*xwidget.CommandPalette)
 	if !ok {
 		b.t.Fatalf("no palette is open, but %T", b.top())
 	}
-	return strings.Join(p.Titles(), ", ")
+	var titles []string
+	for {
+		title, listed := strings.CutPrefix(p.AccessibilityLabel(), "Commands: ")
+		if !listed || len(titles) > 0 && title == titles[len(titles)-1] {
+			break
+		}
+		titles = append(titles, title)
+		b.press(fyne.KeyDown)
+	}
+	for range titles {
+		b.press(fyne.KeyUp)
+	}
+	return strings.Join(titles, ", ")
+}
+
+// finds returns the titles that the palette offers for a text.
+func (b *bench) finds(text string) string {
+	b.t.Helper()
+	b.ctrl(fyne.KeyK)
+	defer b.ctrl(fyne.KeyK)
+	b.typeIn(text)
+	return b.titles()
 }
 
 func TestPaletteOffersWhatThePersonMayDo(t *testing.T) {
@@ -140,52 +159,37 @@ func TestEscapeClosesADialogInWhichNothingHasTheKeyboard(t *testing.T) {
 	expect.Contains(t, b.all(), "Said.")
 }
 
-// crowd finds one arrival, one member and one room, whatever is asked.
-type crowd struct{}
-
-func (crowd) Arrivals(_ context.Context, f marketplace.ArrivalFilter) ([]marketplace.ArrivalRow, error) {
-	if !written.Holds(written.Fold("José Núñez"), f.Text) {
-		return nil, nil
-	}
-	return []marketplace.ArrivalRow{{Arrival: marketplace.ID{7}, Name: "José Núñez"}}, nil
-}
-
-func (crowd) Rooms(_ context.Context, f marketplace.RoomFilter) ([]marketplace.RoomRow, error) {
-	if f.Text == "R0001" {
-		return []marketplace.RoomRow{{Ref: "R0001", Title: "Room, GU5"}}, nil
-	}
-	return nil, nil
-}
-
-func (crowd) Members(context.Context) ([]marketplace.MemberRow, error) {
-	return []marketplace.MemberRow{{Name: "Siobhán O’Brien"}, {Name: "Ada Price"}}, nil
-}
-
 func TestPaletteFindsPeople(t *testing.T) {
+	b := newBench(t, marketplace.RoleLead, ui.InlineWork())
+	s := b.scheme
+	s.Guest("José Núñez", 30)
+	s.Member("Siobhán O’Brien")
+	s.Member("Ada Price")
+	key := marketplace.ImportKey(marketplace.AggregateRoom, "RA2", "R0001")
+	facts := marketplace.RoomFacts{HostOrg: "RA2", Outcode: "GU5", Area: "Guildford", Guests: 1, Import: key}
+	s.Do(s.Founder, marketplace.ImportRoom{Facts: facts, Week: 90_00, Reference: "R0001", Words: marketplace.RoomWords{Title: "Attic"}})
 	for typed, want := range map[string]string{
-		"nunez jose": "José Núñez", "Obrien": "Siobhán O’Brien", "price": "Ada Price", "R0001": "R0001 · Room, GU5",
+		"nunez jose": "José Núñez Example", "Obrien": "Siobhán O’Brien", "price": "Ada Price", "R0001": "R0001 · Attic",
 	} {
-		b := newBench(t, marketplace.RoleLead, ui.InlineWork())
 		b.ctrl(fyne.KeyK)
-		p := b.top().(*xwidget.CommandPalette)
-		p.Search(typed)
-		if got := p.Titles(); len(got) == 0 || got[0] != want {
-			t.Errorf("%q finds %q, not %q", typed, got, want)
+		b.typeIn(typed)
+		first, _, _ := strings.Cut(b.titles(), ", ")
+		expect.Equal(t, first, want)
+		for range typed {
+			b.press(fyne.KeyBackspace)
 		}
-		p.Search("settings")
-		if got := p.Titles(); slices.Contains(got, want) {
-			t.Errorf("%q is still there for another text: %q", want, got)
-		}
+		b.typeIn("settings")
+		expect.Lacks(t, b.titles(), want)
+		b.ctrl(fyne.KeyK)
 	}
 }
 
 func TestPaletteKnowsEverydayWords(t *testing.T) {
+	first := colleaguesBench(t)
 	for _, role := range []marketplace.Roles{marketplace.RoleHost, marketplace.RoleVolunteer, marketplace.RoleLead} {
-		b := newBench(t, role, ui.InlineWork())
-		b.ctrl(fyne.KeyK)
+		b := first.reopenAs(role)
 		for _, typed := range []string{"USB", "transfer file", "record an incident", "report a problem", "password", "high contrast"} {
-			b.top().(*xwidget.CommandPalette).Search(typed)
-			expect.NotEqual(t, b.titles(), "", typed)
+			expect.NotEqual(t, b.finds(typed), "", typed)
 		}
 	}
 }

@@ -25,7 +25,7 @@ func TestASavedFormLeadsToAnotherPageWithoutAQuestion(t *testing.T) {
 	b := newBench(t, everything, ui.InlineWork())
 	b.Dialog("Approve", xwidget.NewField("Evidence", "", xwidget.NewTextField("")),
 		ui.Verb{Text: "Save", Kind: xwidget.Primary, Do: func() bool {
-			b.Act(marketplace.MoveRoom{}, "", func(marketplace.Receipt) { b.Go(ui.To(ui.PageFind)) })
+			b.Act(marketplace.SetContact{Phone: new("07700 900123")}, "", func(marketplace.Receipt) { b.Go(ui.To(ui.PageFind)) })
 			return false
 		}})
 	b.typeIn("Seen in person")

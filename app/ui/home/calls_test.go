@@ -3,20 +3,18 @@ package home_test
 import (
 	"strings"
 	"testing"
+	"time"
 
-	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/home"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
 )
 
 // underToday returns the words of the first card.
 func underToday(s *smallscheme.Scheme) string {
-	d := s.Desk(s.Founder)
-	d.Put(home.New(d, s.Founder.Store, ui.To(ui.PageHome)))
-	_, words, _ := strings.Cut(uitest.Said(d.Page()), "Today")
+	_, words, _ := strings.Cut(uitest.Said(open(s, s.Founder).Page()), "Today")
 	for _, next := range []string{"This week", "Other tasks", "Your tasks", "Get started"} {
 		words, _, _ = strings.Cut(words, next)
 	}
@@ -40,4 +38,27 @@ func TestACallThatIsDueTodayIsUnderToday(t *testing.T) {
 	expect.Lacks(t, underToday(s), "after 4 weeks")
 	s.Now = s.Now.AddDate(0, 0, 1)
 	expect.Contains(t, underToday(s), "Catch up with Kwame Example after 4 weeks")
+}
+
+func TestANamedCallSaysWhyWithItsNearDates(t *testing.T) {
+	s, tom := withLead(t)
+	s.Request(s.Room(s.Member("Sam Stone")), s.Guest("Ada", 20), 20)
+	open(s, tom).wants("Phone Sam", "Monday 25 January")
+}
+
+func TestACallsTaskShowsTheLastTryUntilSomeoneAnswers(t *testing.T) {
+	s := smallscheme.New(t)
+	s.Request(s.Room(s.Member("Imran Shah")), s.Guest("Maria", 20), 20)
+	call := func() *notice.Notice {
+		sheet, err := s.Founder.Notices(t.Context(), m.ID{})
+		expect.NoError(t, err)
+		return &sheet[0]
+	}
+	for _, clock := range []string{"10:00", "16:00"} {
+		s.Now = s.Now.Add(6 * time.Hour)
+		s.Do(s.Founder, call().NoAnswer())
+		open(s, s.Founder).wants("No answer at " + clock)
+	}
+	s.Do(s.Founder, call().Told(m.InstantOf(s.Now)))
+	open(s, s.Founder).lacks("No answer")
 }

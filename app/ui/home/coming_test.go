@@ -3,38 +3,42 @@ package home_test
 import (
 	"testing"
 
-	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/home"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/coming"
-	"settle.example/settle/marketplace/today"
+	"settle.example/settle/internal/test/smallscheme"
+	m "settle.example/settle/marketplace"
 )
 
+// A lead's own pickups are rows. Anyone else's are cards.
 func TestAPickupIsShownOnceAndNeverAsNoTasks(t *testing.T) {
-	pickup := today.Coming{
-		Task:    marketplace.Task{Kind: "help_due", About: marketplace.ID{1}, Title: "You are due to meet Ada"},
-		Changes: []string{"The landing has changed."}, Lines: []coming.Line{{Label: "Flight", Value: "BA74"}},
-	}
-	desk, d := uitest.New(t), &agenda{data: data{Store: empty.Store}, summary: today.Summary{Coming: []today.Coming{pickup}}}
-	desk.Put(home.New(desk, d, ui.To(ui.PageHome)))
-	uitest.Wants(t, desk.Page(), "Coming up", "You are due to meet Ada", "The landing has changed.", "BA74")
-	uitest.Lacks(t, desk.Page(), "no tasks")
+	s := smallscheme.New(t)
+	driver := s.Join("Tom Price", "RXX", m.RoleLead|m.RoleVolunteer)
+	skipFirstSteps(t, driver)
+	ada := s.Guest("Ada", 9)
+	s.Do(s.Founder, m.EditPersonal{Arrival: ada, Edit: func(p *m.Personal) { p.Flight = "BA74" }})
+	s.Match(s.Offer(driver.Person, m.OfferPickup), ada)
+	s.ChangeGuest(ada, func(f *m.ArrivalFacts) { f.At += 5 * 3600 })
+	w := open(s, driver)
+	w.wantsInOrder("Coming up", "You are due to meet Ada", "The landing has changed", "BA74")
+	w.lacks("no tasks")
 
-	d.summary.First = []marketplace.Task{pickup.Task}
-	desk.Put(home.New(desk, d, ui.To(ui.PageHome)))
-	uitest.Wants(t, desk.Page(), "Today", "BA74")
-	uitest.Lacks(t, desk.Page(), "Coming up")
+	s.Now = s.Now.AddDate(0, 0, 8)
+	w = open(s, driver)
+	w.wantsInOrder("Today", "BA74")
+	w.lacks("Coming up")
 }
 
 func TestAPlansLongestLabelsAreNotCutOff(t *testing.T) {
+	s := smallscheme.New(t)
+	ada := s.Guest("Ada", 9)
+	s.ChangeGuest(ada, func(f *m.ArrivalFacts) { f.Needs = m.NeedCouple })
+	s.Do(s.Founder, m.RecordAnswers{Arrival: ada, Texts: map[m.Field]string{m.FieldContactBy: "Text"}})
+	s.Match(s.Offer(s.Founder.Person, m.OfferPickup, func(c *m.MakeOffer) { c.Facts.Capacity = 2 }), ada)
+	w := open(s, s.Founder)
 	for _, label := range []string{"Preferred contact", "People travelling"} {
-		plan := today.Coming{Task: marketplace.Task{Kind: "help_due"}, Lines: []coming.Line{{Label: label, Value: "2"}}}
-		desk := uitest.New(t)
-		desk.Put(home.New(desk, &agenda{data: data{Store: empty.Store}, summary: today.Summary{Coming: []today.Coming{plan}}}, ui.To(ui.PageHome)))
-		shown := uitest.Find(desk.Page(), func(x *xwidget.Text) bool { return x.Content == label })
+		shown := uitest.Find(w.Page(), func(x *xwidget.Text) bool { return x.Content == label })
+		expect.NotEqual(t, shown, nil, label, w.lines())
 		wrapping := xwidget.NewText(xwidget.Muted, label)
 		expect.Equal(t, wrapping.HeightFor(shown.Size().Width), wrapping.HeightFor(1000), label)
 	}

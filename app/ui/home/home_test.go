@@ -1,174 +1,137 @@
 package home_test
 
 import (
+	"cmp"
 	"context"
 	"testing"
-
-	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/home"
 	"settle.example/settle/app/ui/uitest"
-	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/internal/test/smallscheme"
+	"settle.example/settle/internal/test/storetest"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/today"
 )
 
-type data struct {
-	*sqlite.Store
-	today  marketplace.Today
-	err    error
-	lost   marketplace.BookingDetail
-	room   marketplace.RoomDetail
-	others []marketplace.RoomHit
-	broken error
-}
-
-func (d *data) BookingDetail(context.Context, marketplace.ID) (marketplace.BookingDetail, error) {
-	return d.lost, d.broken
-}
-
-func (d *data) RoomDetail(context.Context, marketplace.ID) (marketplace.RoomDetail, error) {
-	return d.room, nil
-}
-
-func (d *data) Alternatives(context.Context, marketplace.ID) ([]marketplace.RoomHit, error) {
-	return d.others, nil
-}
-
-func (*data) JourneyCounts(context.Context) ([]marketplace.Task, error) { return nil, nil }
-
-func (d *data) Today(context.Context) (marketplace.Today, error) { return d.today, d.err }
-
-func (d *data) Agenda(context.Context, today.Query) (today.Agenda, error) {
-	return today.Agenda{Today: d.today, Summary: today.Summary{First: d.today.Tasks, Urgent: len(d.today.Tasks)}}, d.err
-}
-
-func (d *data) Home(ctx context.Context, q today.Query) (roster.Home, error) {
-	return homeOf(d.Agenda(ctx, q))
-}
-
-func homeOf(a today.Agenda, err error) (roster.Home, error) { return roster.Home{Agenda: a}, err }
-
-func TestHomeWorksWithOnlyTheReleasedQueries(t *testing.T) {
-	desk := uitest.New(t)
-	desk.Put(home.New(desk, struct{ home.Data }{&data{today: busy()}}, ui.To(ui.PageHome)))
-	uitest.Wants(t, desk.Page(), "Release the nights of 7 December to 4 January?")
-}
-
-// texts is everything that a page says.
-func texts(o fyne.CanvasObject) map[string]bool {
-	out := map[string]bool{}
-	uitest.Walk(o, func(o fyne.CanvasObject) {
-		switch v := o.(type) {
-		case *xwidget.Text:
-			out[v.Content] = true
-		case *xwidget.PageHeader:
-			out[v.Title], out[v.Subtitle] = true, true
-		}
-	})
-	return out
-}
-
-func busy() marketplace.Today {
-	return marketplace.Today{
-		TotalTasks: 4, ArrivingIn7: 3, StayingNow: 2, FreeTonight: 17, NightsMonth: 212,
-		Tasks: []marketplace.Task{
-			{Kind: marketplace.TaskReleaseNights, About: marketplace.ID{3}, Title: "Release the nights of 7 December to 4 January?", Detail: "Nobody confirmed by 20 November 2026, 18:00.", Overdue: true},
-			{Kind: marketplace.TaskAnswerRequest, About: marketplace.ID{4}, Title: "Amara Osei asks for “Quiet room in Merrow”", Detail: "7 December to 4 January. Answer by 23 November 2026, 18:00."},
-			{Kind: marketplace.TaskPlaceArrival, About: marketplace.ID{5}, Title: "Ikhidie Olaoluwa lands on 8 December 2026 and has no bed", Detail: "Heathrow, 06:30. Royal Surrey County Hospital, 28 nights."},
-			{Kind: marketplace.TaskCompleteRoom, Title: "12 imported rooms of your organisation wait for their hosts to complete them"},
-		},
-	}
-}
-
 func TestHomeSaysWhatNeedsThePersonAndLeadsThere(t *testing.T) {
-	desk := uitest.New(t)
-	s := home.New(desk, &data{Store: empty.Store, today: busy()}, ui.To(ui.PageHome))
-	uitest.Shot(t, desk, "home", s)
-	said := texts(desk.Window().Content())
-	for _, want := range []string{"Good morning, Siân", "Release the nights of 7 December to 4 January?", "Saturday 21 November 2026"} {
-		if !said[want] {
-			t.Errorf("it does not say %q", want)
-		}
-	}
-	uitest.Press(t, desk, "Answer request")
-	if want := ui.ToID(ui.PageBooking, marketplace.ID{4}); len(desk.Routes) != 1 || desk.Routes[0] != want {
-		t.Fatalf("went to %v, want %v", desk.Routes, want)
-	}
+	s := smallscheme.New(t)
+	booking := s.Request(s.Room(s.Founder.Person), s.Guest("Amara", 30), 30)
+	s.Guest("Ikhidie", 10)
+	w := open(s, s.Founder)
+	uitest.Picture(t, w.Desk, "home")
+	w.wants("Good morning, Maya", "Tuesday 5 January 2027", "Ikhidie Example arrives on Friday 15 January and has no bed")
+	expect.Equal(t, w.leadsTo("Answer request"), ui.ToID(ui.PageBooking, booking))
 }
 
 func TestACalmDayOffersTheNextUsefulThing(t *testing.T) {
-	desk := uitest.New(t)
-	s := home.New(desk, &data{Store: empty.Store}, ui.To(ui.PageHome))
-	uitest.Shot(t, desk, "home-calm", s)
-	if !texts(desk.Window().Content())["You have no tasks today"] {
-		t.Fatal("it does not say that nothing waits")
-	}
-	uitest.Press(t, desk, "View arrivals")
-	if len(desk.Routes) != 1 || desk.Routes[0] != ui.To(ui.PageArrivals) {
-		t.Fatalf("went to %v", desk.Routes)
-	}
+	w := open(withLead(t))
+	uitest.Picture(t, w.Desk, "home-calm")
+	w.wants("You have no tasks today")
+	expect.Equal(t, w.leadsTo("View arrivals"), ui.To(ui.PageArrivals))
+}
+
+// damaged cannot read the tasks, or a booking, while it has that error.
+type damaged struct {
+	noFolder
+	tasks, booking error
+}
+
+func (d *damaged) Home(ctx context.Context, q today.Query) (roster.Home, error) {
+	h, err := d.Store.Home(ctx, q)
+	return h, cmp.Or(d.tasks, err)
+}
+
+func (d *damaged) BookingDetail(ctx context.Context, id m.ID) (m.BookingDetail, error) {
+	b, err := d.Store.BookingDetail(ctx, id)
+	return b, cmp.Or(d.booking, err)
 }
 
 func TestAFailureIsASentenceWithAWayOn(t *testing.T) {
-	desk := uitest.New(t)
-	d := &data{Store: empty.Store, err: marketplace.Errorf(marketplace.Damaged, "The database is damaged.")}
-	desk.Put(home.New(desk, d, ui.To(ui.PageHome)))
-	d.err, d.today = nil, busy()
-	uitest.Press(t, desk, "Try again")
-	if !texts(desk.Window().Content())["Release the nights of 7 December to 4 January?"] {
-		t.Fatal("trying again did not load")
-	}
+	s, tom := withLead(t)
+	w := open(s, tom)
+	s.Guest("Ada", 10)
+	store := &damaged{noFolder: w.store, tasks: m.Errorf(m.Damaged, "The database is damaged.")}
+	w.Put(home.NewWith(w.Desk, store, homePage))
+	w.wants("The database is damaged.")
+	store.tasks = nil
+	w.press("Try again")
+	w.wants("Ada Example arrives on Friday 15 January and has no bed")
+}
+
+// doubleBook has Tom confirm Amara's room in time but offline, while the founder gives its nights to Farah.
+func doubleBook(s *smallscheme.Scheme, tom *storetest.Computer) (lost m.ID) {
+	s.T.Helper()
+	room := s.Room(s.Member("Hana Host"))
+	lost = s.Request(room, s.Guest("Amara", 30), 30)
+	s.Do(s.Founder, m.AcceptBooking{Booking: lost, Via: m.ViaPhone})
+	s.Online = nil
+	s.Do(tom, m.ConfirmBooking{Booking: lost})
+	s.Now = s.Now.AddDate(0, 0, 7)
+	s.Do(s.Founder, m.ReleaseBooking{Booking: lost})
+	other := s.As(s.Founder)
+	other.Book(room, other.Guest("Farah", 23), 23)
+	s.Online = []*storetest.Computer{s.Founder, tom}
+	s.Share()
+	return lost
 }
 
 func TestAConflictIsToldWithOtherRoomsToAskFor(t *testing.T) {
-	dates := marketplace.Range{From: marketplace.NewDate(2026, 12, 7), To: marketplace.NewDate(2027, 1, 4)}
-	task := marketplace.Task{Kind: marketplace.TaskConflict, About: marketplace.ID{9}, Title: "The booking of Merrow for Amara Osei is in conflict", Detail: "Find another room together now."}
-	d := &data{
-		Store: empty.Store,
-		today: marketplace.Today{TotalTasks: 2, Tasks: []marketplace.Task{task, busy().Tasks[1]}},
-		lost: marketplace.BookingDetail{
-			BookingRow: marketplace.BookingRow{Booking: marketplace.ID{9}, Dates: dates, Week: 9600, Guest: "Amara Osei", GuestOrg: "RA2", Side: marketplace.SideGuest},
-			Fold:       marketplace.Booking{ConfirmedAt: 1, Facts: marketplace.BookingFacts{People: []marketplace.ID{{101}}}}, LeadName: "Siân Rees",
-		},
-		room:   marketplace.RoomDetail{Busy: []marketplace.Busy{{Range: dates, Booking: marketplace.ID{10}, State: marketplace.StateConfirmed, Who: "Farah Khan"}}},
-		others: []marketplace.RoomHit{{Room: marketplace.ID{51}, Title: "Garden room", Outcode: "GU2", Week: 9900, DistanceKM: 1.6}, {Room: marketplace.ID{52}, Title: "Loft room", Outcode: "GU4", Week: 9500, DistanceKM: 4}},
-	}
-	desk := uitest.New(t)
-	uitest.Shot(t, desk, "home-conflict", home.New(desk, d, ui.To(ui.PageHome)))
-	want := "Siân Rees confirmed the booking in time, but the nights had already been given to someone else. Nobody is at fault. It happened because 2 computers had not yet shared their changes. " +
-		"The room is reserved for Farah Khan from Monday 7 December to Monday 4 January (28 nights). Request another room for Amara Osei. This booking will stay open until you cancel it or move the guest to the new room."
-	if said := texts(desk.Window().Content()); !said[want] {
-		t.Errorf("it says %v", said)
-	}
-	uitest.Press(t, desk, "Request room")
-	c, ok := desk.Done[0].(marketplace.RequestBooking)
-	expect.Equal(t, ok, true)
-	expect.Equal(t, c.Room, marketplace.ID{51})
-	expect.Equal(t, c.Instead, marketplace.ID{9})
-	uitest.Press(t, desk, "Fix booking")
-	if desk.Routes[0] != ui.ToID(ui.PageBooking, marketplace.ID{9}) {
-		t.Errorf("went to %v", desk.Routes)
-	}
+	s, tom := withLead(t)
+	spare, lost := s.Room(s.Member("Ivy Host")), doubleBook(s, tom)
+	w := open(s, tom)
+	uitest.Picture(t, w.Desk, "home-conflict")
+	w.wants("Tom Price confirmed the booking in time, but the nights had already been given to someone else. Nobody is at fault. " +
+		"It happened because 2 computers had not yet shared their changes. " +
+		"The room is reserved for Farah Example from Thursday 4 February to Thursday 4 March (28 nights). Request another room for Amara Example. " +
+		"This booking will stay open until you cancel it or move the guest to the new room.")
+	expect.Equal(t, w.leadsTo("Fix booking"), ui.ToID(ui.PageBooking, lost))
 
-	d.broken = marketplace.Errorf(marketplace.NotFound, "Booking not found (yet).")
-	plain := uitest.New(t)
-	plain.Put(home.New(plain, d, ui.To(ui.PageHome)))
-	if said := texts(plain.Window().Content()); !said["Find another room together now."] {
-		t.Errorf("where it cannot be read it says %v", said)
+	unreadable := open(s, tom)
+	unreadable.Put(home.NewWith(unreadable.Desk, &damaged{noFolder: w.store, booking: m.Errorf(m.NotFound, "Booking not found.")}, homePage))
+	unreadable.wants("Find another room")
+	unreadable.lacks("Nobody is at fault", "Booking not found.")
+
+	w.press("Request room")
+	request := w.Done[0].(m.RequestBooking)
+	expect.Equal(t, []m.ID{request.Room, request.Instead}, []m.ID{spare, lost})
+	expect.Len(t, w.Failed, 0)
+}
+
+func TestHomeIsConfidentialWhileItShowsAConcern(t *testing.T) {
+	for name, concern := range map[string]func(*smallscheme.Scheme){
+		"an incident": func(s *smallscheme.Scheme) {
+			s.Do(s.Founder, safety.Report{Person: s.Member("Ivy Host"), Kind: safety.KindSafety, Text: "She shouted."})
+		},
+		"an unhappy guest": func(s *smallscheme.Scheme) {
+			stay := s.MoveIn(s.Room(s.Member("Ivy Host")), s.Guest("Bola", 1))
+			s.Do(s.Founder, safety.Answers{Booking: stay, From: m.SideGuest, Safe: m.WishYes, Going: safety.GoingBadly})
+		},
+		"a lead's own guest": func(s *smallscheme.Scheme) {
+			host := s.Join("Lena Lead", "RA2", m.RoleLead|m.RoleHost)
+			s.Do(s.Founder, diary.Add{About: host.Person, Text: "Her last guest complained."})
+			s.As(host).Book(s.Room(host.Person), s.Guest("Bola", 30), 30)
+		},
+	} {
+		s := smallscheme.New(t)
+		s.Request(s.Room(s.Founder.Person), s.Guest("Ada", 30), 30)
+		expect.Equal(t, open(s, s.Founder).isConfidential(), false, name)
+		concern(s)
+		expect.Equal(t, open(s, s.Founder).isConfidential(), true, name)
 	}
 }
 
-func TestHomeIsConfidentialWhileItShowsAnIncident(t *testing.T) {
-	for kind, want := range map[marketplace.TaskKind]bool{
-		"see_incident": true, "confirmed_by_host": true, today.TaskUnhappyGuest: true, marketplace.TaskAnswerRequest: false,
-	} {
-		s := home.New(uitest.New(t), &data{Store: empty.Store, today: marketplace.Today{Tasks: []marketplace.Task{{Kind: kind}}}}, ui.To(ui.PageHome))
-		s.Content()
-		expect.Equal(t, s.(interface{ Confidential() bool }).Confidential(), want, kind)
-	}
+func TestAnUnhappyGuestWhoIsNamedBelowTodayIsConfidential(t *testing.T) {
+	s := smallscheme.New(t)
+	stay := s.MoveIn(s.Room(s.Member("Ivy Host")), s.Guest("Bola", 1))
+	s.Do(s.Founder, safety.Answers{Booking: stay, From: m.SideGuest, Safe: m.WishYes, Going: safety.GoingBadly})
+	coordinator := s.Join("Cora Lane", "RA2", m.RoleCoordinator)
+	guests(s, 4, 0) // who fill Today
+	w := open(s, coordinator)
+	w.wantsInOrder("Your tasks", "Talk to Bola Example about their stay")
+	expect.Equal(t, w.isConfidential(), true)
 }

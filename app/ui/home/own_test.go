@@ -2,90 +2,68 @@ package home_test
 
 import (
 	"context"
-	"slices"
+	"strings"
 	"testing"
 
 	"settle.example/settle/app/internal/ownpage"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/home"
-	"settle.example/settle/app/ui/uitest"
-	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/feature/rentpaid"
-	"settle.example/settle/internal/feature/roster"
+	"settle.example/settle/app/ui/welcome"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/smallscheme"
 	m "settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/today"
+	"settle.example/settle/marketplace/payment"
 )
 
-// cards is a section that covers the task about record 1.
-type cards struct{ err error }
+// failing is a section that cannot be read.
+type failing struct{ ownpage.Section }
 
-func (c cards) Read(context.Context, m.Me) (func(*ownpage.Page), error) {
-	return func(p *ownpage.Page) {
-		p.Requests = append(p.Requests, xwidget.NewText(xwidget.Body, "Ada’s card"))
-		p.Cover(m.TaskAnswerRequest, m.ID{1})
-	}, c.err
-}
-
-func (cards) Help() []ui.HelpSection { return nil }
-
-type threeTasks struct{ data }
-
-func (*threeTasks) Agenda(context.Context, today.Query) (a today.Agenda, _ error) {
-	a.Tasks = []m.Task{
-		{Kind: m.TaskAnswerRequest, About: m.ID{1}, Title: "Ada’s task"},
-		{Kind: m.TaskAnswerRequest, About: m.ID{2}, Title: "Bea’s task"},
-		{Kind: m.TaskAnswerRequest, About: m.ID{3}, Title: "Chi’s task"},
-	}
-	a.First, a.Urgent = a.Tasks[:2], 2
-	a.Lines = []today.Line{{Kind: m.TaskAnswerRequest, Only: &a.Tasks[2]}}
-	a.Counted = map[m.TaskKind][]m.ID{m.TaskAnswerRequest: {{1}, {2}, {3}}}
-	return a, nil
-}
-
-func (d *threeTasks) Home(ctx context.Context, q today.Query) (roster.Home, error) {
-	return homeOf(d.Agenda(ctx, q))
+func (failing) Read(context.Context, m.Me) (func(*ownpage.Page), error) {
+	return nil, m.Errorf(m.Damaged, "It is damaged.")
 }
 
 func TestEachTaskIsShownOnceAsACardOrARow(t *testing.T) {
-	for name, c := range map[string]struct {
-		roles m.Roles
-		err   error
-		once  []string
-		never string
-	}{
-		"a host":                  {m.RoleHost, nil, []string{"Ada’s card", "Bea’s task", "Chi’s task"}, "Ada’s task"},
-		"cards that fail to load": {m.RoleHost, m.Errorf(m.Damaged, "It is damaged."), []string{"It is damaged.", "Ada’s task"}, "Ada’s card"},
-		"a lead who hosts":        {m.RoleHost | m.RoleLead, nil, []string{"Ada’s task"}, "Ada’s card"},
-	} {
-		desk := uitest.New(t)
-		desk.Person.Roles = c.roles
-		desk.Put(home.NewWith(desk, &threeTasks{data: data{Store: empty.Store}}, ui.To(ui.PageHome), cards{c.err}))
-		for _, words := range c.once {
-			texts := slices.DeleteFunc(uitest.All[*xwidget.Text](desk.Page()), func(x *xwidget.Text) bool { return x.Content != words })
-			expect.Len(t, texts, 1, name, words)
+	const card, row, uncovered = "Buddy for Ada Example", "Can you support Ada Example as their buddy?", "changed your contact details"
+	s := smallscheme.New(t)
+	tomasz := s.Join("Tomasz Nowak", "RXX", m.RoleVolunteer)
+	s.Ask(s.Offer(tomasz.Person, m.OfferBuddy), s.Guest("Ada", 30))
+	s.Do(s.Founder, m.SetContact{Person: tomasz.Person, Phone: new("07700 900123")})
+	showsOnce := func(w *window, texts ...string) {
+		t.Helper()
+		for _, text := range texts {
+			expect.Equal(t, strings.Count(strings.Join(w.lines(), "\n"), text), 1, text, w.lines())
 		}
-		uitest.Lacks(t, desk.Page(), c.never)
 	}
-}
+	w := open(s, tomasz)
+	showsOnce(w, card, uncovered)
+	w.lacks(row)
 
-type overpaid struct {
-	threeTasks
-	rent map[m.ID]rentpaid.Amounts
-}
+	w.Put(home.NewWith(w.Desk, w.store, homePage, failing{welcome.Section(w.Desk, w.store)}))
+	showsOnce(w, "It is damaged.", row, uncovered)
+	w.lacks(card)
 
-func (d *overpaid) HostRent(_ context.Context, host m.ID) (rentpaid.Amounts, error) {
-	return d.rent[host], nil
+	s.Do(s.Founder, m.ChangeRoles{Person: tomasz.Person, Org: "RXX", Roles: m.RoleVolunteer | m.RoleLead})
+	w = open(s, tomasz)
+	showsOnce(w, row)
+	w.lacks(card)
 }
 
 func TestALeadWhoHostsIsWarnedUntilTheyRepay(t *testing.T) {
-	desk := uitest.New(t)
-	desk.Person.Roles = m.RoleLead | m.RoleHost
-	d := &overpaid{threeTasks: threeTasks{data{Store: empty.Store}}, rent: map[m.ID]rentpaid.Amounts{desk.Person.Person: {{Pence: -70_00, State: rentpaid.Sent, Recovery: true}}}}
-	page := home.NewWith(desk, d, ui.To(ui.PageHome), cards{})
-	desk.Put(page)
-	uitest.Wants(t, desk.Page(), "You have £70 to repay", "Ada’s task")
-	d.rent = nil
-	page.(ui.Reloader).Reload(m.Change{})
-	uitest.Lacks(t, desk.Page(), "repay")
+	s := smallscheme.New(t)
+	host := s.Join("Lena Lead", "RA2", m.RoleLead|m.RoleHost)
+	first := s.Today() + 1
+	stay := s.MoveIn(s.Room(host.Person), s.Guest("Ada", 1))
+	s.Do(s.Founder, payment.Set{Booking: stay, Terms: m.PaymentTerms{Payer: m.PayerTrust}})
+	s.Now = s.Now.AddDate(0, 0, 22)
+	s.Do(s.Founder, m.MarkLeft{Booking: stay})
+	books, err := s.Founder.PaymentBooks(t.Context(), "RA2")
+	expect.NoError(t, err)
+	s.Do(s.Founder, books.List(first))
+	s.Do(s.Founder, m.CorrectBooking{Booking: stay, Week: 75_00, Agreed: true})
+
+	w := open(s, host)
+	w.wants("You may need to repay £")
+	s.Do(s.Founder, m.CorrectBooking{Booking: stay, Week: 110_00, Agreed: true})
+	w.screen.(ui.Reloader).Reload(m.Change{})
+	w.lacks("to repay")
 }

@@ -1,195 +1,177 @@
 package home_test
 
 import (
-	"context"
 	"fmt"
-	"slices"
+	"path/filepath"
 	"strings"
 	"testing"
 
-	"fyne.io/fyne/v2"
-
-	"settle.example/settle/app/internal/asplanned"
-	"settle.example/settle/app/internal/plannedform"
+	"settle.example/settle/app/internal/folderform"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/home"
 	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/ui/welcome"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/internal/test/smallscheme"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
 )
 
-// agenda answers like the store, with 45 people who need a bed.
-type agenda struct {
-	data
-	summary today.Summary
-	trusts  []today.Trust
-}
-
-func (d *agenda) Agenda(_ context.Context, q today.Query) (today.Agenda, error) {
-	a := today.Agenda{Summary: d.summary, Trusts: d.trusts, Today: marketplace.Today{TotalTasks: 45}}
-	for i := q.Offset; i < min(q.Offset+q.Limit, a.TotalTasks); i++ {
-		a.Tasks = append(a.Tasks, marketplace.Task{Kind: q.Kind, Title: fmt.Sprintf("Guest %d needs a bed", i+1)})
-	}
-	return a, nil
-}
-
-func (d *agenda) Home(ctx context.Context, q today.Query) (roster.Home, error) {
-	return homeOf(d.Agenda(ctx, q))
-}
-
 func TestALineLeadsToTheLastTaskOfItsKind(t *testing.T) {
-	desk := uitest.New(t)
-	d := &agenda{data: data{Store: empty.Store}, summary: today.Summary{Lines: []today.Line{{Kind: marketplace.TaskPlaceArrival, Title: "45 people need a bed", Button: "Find beds"}}}}
-	desk.Put(home.New(desk, d, ui.To(ui.PageHome)))
-	for i, button := range []string{"Find beds", "Next page", "Next page"} {
-		uitest.Press(t, desk, button)
-		desk.Put(home.New(desk, d, desk.Routes[i]))
-	}
-	uitest.Wants(t, desk.Page(), "Guest 41 needs", "Guest 45 needs", "Previous page")
-	uitest.Lacks(t, desk.Page(), "Guest 40 needs", "Next page")
+	s := smallscheme.New(t)
+	guests(s, 21, 15)
+	w := open(s, s.Founder)
+	w.show(w.leadsTo("Find beds"))
+	w.wants("Showing 1 to 20")
+	w.lacks("Guest 15-21", "Previous page")
+	w.show(w.leadsTo("Next page"))
+	w.wants("Guest 15-21", "Previous page")
+	w.lacks("Guest 15-20", "Next page")
 }
 
-func TestEveryKindHasAButtonThatLeadsSomewhere(t *testing.T) {
-	desk := uitest.New(t)
-	inDialog := map[marketplace.TaskKind]asplanned.Kind{marketplace.TaskMarkArrived: asplanned.Arrival, marketplace.TaskMarkLeft: asplanned.Departure}
-	for _, kind := range append(today.Kinds(), today.FirstSteps()[1:]...) {
-		summary := today.Summary{First: []marketplace.Task{{Kind: kind, Title: "A task"}}}
-		if slices.Contains(today.FirstSteps(), kind) {
-			summary = today.Summary{FirstSteps: summary.First}
-		}
-		desk.Put(home.New(desk, &agenda{data: data{Store: empty.Store}, summary: summary}, ui.To(ui.PageHome)))
-		if planned, ok := inDialog[kind]; ok {
-			uitest.Wants(t, desk.Page(), plannedform.Label(planned))
-			continue
-		}
-		desk.Routes = nil
-		uitest.Press(t, desk, today.KindOf(kind).Button)
-		if desk.Routes[0].Page == "" {
-			t.Errorf("%s has no page", kind)
-		}
+func TestArrivalsAndDeparturesAreRecordedInADialog(t *testing.T) {
+	s := smallscheme.New(t)
+	theirs := s.As(s.Join("Megan Price", "RXX", m.RoleLead)) // a guest's own lead records the arrival in a call
+	booking := theirs.Book(s.Room(s.Member("Hana Host")), theirs.Guest("Ada", 1), 1)
+	for _, step := range []struct {
+		daysLater int
+		label     string
+	}{{3, "They arrived"}, {27, "They left"}} {
+		s.Now = s.Now.AddDate(0, 0, step.daysLater)
+		w := open(s, s.Founder)
+		w.show(homePage.Set("tasks", "all"))
+		w.press(step.label)
+		expect.Equal(t, w.LastDialog().Title, step.label)
+		s.Do(s.Founder, m.MarkArrived{Booking: booking, On: s.Booking(booking).Dates.From})
 	}
 }
 
 func TestFirstStepsReplaceTheZerosUntilDoneOrSkipped(t *testing.T) {
-	desk := uitest.New(t)
-	d := &agenda{data: data{Store: empty.Store}, summary: today.Summary{FirstSteps: []marketplace.Task{
-		{Kind: today.StepCap, Title: "Check the rent cap"}, {Kind: today.StepRooms, Title: "Add your rooms"},
-	}}}
-	desk.Put(home.New(desk, d, ui.To(ui.PageHome)))
-	expect.Equal(t, len(uitest.All[*xwidget.StatTile](desk.Page())), 0)
-	uitest.Press(t, desk, "View rent cap")
-	desk.Put(home.New(desk, d, ui.To(ui.PageHome)))
-	uitest.Lacks(t, desk.Page(), "Check the rent cap")
-	uitest.Press(t, desk, "Skip")
-	uitest.Wants(t, desk.Page(), "You have no tasks today")
+	s := smallscheme.New(t)
+	w := open(s, s.Founder)
+	expect.Len(t, uitest.All[*xwidget.StatTile](w.Page()), 0)
+	uitest.Find(w.Page(), func(l *xwidget.Link) bool { return strings.HasPrefix(l.Text, "Show later steps") }).OnTapped()
+	expect.Equal(t, w.leadsTo("View rent cap"), ui.To(ui.PageCap))
+	w.press(today.KindOf(today.StepFolder).Button)
+	expect.Equal(t, w.LastDialog().Title, folderform.Label)
+	w.screen.(ui.Reloader).Reload(m.Change{})
+	w.lacks("Check the rent cap")
+	for range today.FirstSteps() {
+		if skip := uitest.Button(w.Page(), "Skip"); skip != nil {
+			skip.Tapped(nil)
+		}
+	}
+	w.lacks("Get started")
+	w.wants("Staying now 0")
 }
 
 func TestArrivalsThatDoNotFitAreCounted(t *testing.T) {
-	desk := uitest.New(t)
-	desk.Put(home.New(desk, &agenda{data: data{Store: empty.Store}, summary: today.Summary{Arriving: 9, ArrivingShown: 4}}, ui.To(ui.PageHome)))
-	uitest.Wants(t, desk.Page(), "9 people are arriving today or tonight")
+	s, tom := withLead(t)
+	guests(s, 9, 0)
+	open(s, tom).wants("9 people are arriving today or tonight")
 }
 
-func TestAHostDoesNotSeeALeadsFigures(t *testing.T) {
-	desk := uitest.New(t)
-	desk.Person.Roles = marketplace.RoleHost
-	desk.Put(home.New(desk, &agenda{data: data{Store: empty.Store}}, ui.To(ui.PageHome)))
-	expect.Equal(t, len(uitest.All[*xwidget.StatTile](desk.Page())), 1)
+func TestHostsAndVolunteersDoNotSeeALeadsFigures(t *testing.T) {
+	s := smallscheme.New(t)
+	hana := s.Join("Hana Host", "RA2", m.RoleHost|m.RoleVolunteer)
+	s.MoveIn(s.Room(hana.Person), s.Guest("Ada", 1))
+	w := open(s, hana)
+	w.wants("Ada Example")
+	expect.Len(t, uitest.All[*xwidget.StatTile](w.Page()), 0)
 }
 
-func TestNoTasksDoesNotMeanNoConcerns(t *testing.T) {
-	desk := uitest.New(t)
-	desk.Person.Roles = marketplace.RoleGuardian
-	desk.Put(home.New(desk, &agenda{data: data{Store: empty.Store}}, ui.To(ui.PageHome)))
-	uitest.Wants(t, desk.Page(), "Concerns that colleagues raise never appear on the Home page")
-	uitest.Press(t, desk, "Check for concerns")
-	expect.Equal(t, desk.Routes, []ui.Route{ui.To(ui.PageSpeakUp).Set("show", "concerns")})
+func TestAGuardianIsNeverToldThatThereIsNothingToDo(t *testing.T) {
+	s := smallscheme.New(t)
+	guardian := s.Join("Gail Guard", "RA2", m.RoleGuardian)
+	skipFirstSteps(t, guardian)
+	w := open(s, guardian)
+	w.wants("Check Speak up for concerns", "Concerns that colleagues raise never appear on the Home page")
+	w.lacks("no tasks")
+	expect.Equal(t, w.leadsTo("Check for concerns"), ui.To(ui.PageSpeakUp).Set("show", "concerns"))
 }
 
 func TestACoordinatorWhoIsAGuardianHasReminders(t *testing.T) {
-	desk := uitest.New(t)
-	desk.Person.Roles = marketplace.RoleGuardian | marketplace.RoleCoordinator
-	desk.Put(home.New(desk, &agenda{data: data{Store: empty.Store}}, ui.To(ui.PageHome)))
-	uitest.Wants(t, desk.Page(), "Reminders", "Check for concerns")
+	s := smallscheme.New(t)
+	open(s, s.Join("Gail Guard", "RA2", m.RoleGuardian|m.RoleCoordinator)).wants("Reminders", "Check for concerns")
 }
 
-func TestAVolunteerIsLedToTheirOwnPage(t *testing.T) {
-	for _, kind := range []marketplace.TaskKind{marketplace.TaskAnswerPairing, marketplace.TaskFinishPairing} {
-		desk := uitest.New(t)
-		desk.Person.Roles = marketplace.RoleVolunteer
-		d := &agenda{data: data{Store: empty.Store}, summary: today.Summary{Lines: []today.Line{{Kind: kind, Title: "2 requests", Button: "View requests"}}}}
-		desk.Put(home.New(desk, d, ui.To(ui.PageHome)))
-		uitest.Lacks(t, desk.Page(), "Staying now")
-		uitest.Press(t, desk, "View requests")
-		expect.Equal(t, desk.Routes, []ui.Route{ui.To(ui.PageWelcome).Set("view", "mine")})
+func TestAVolunteerWhoseCardsFailIsLedToTheirOwnPage(t *testing.T) {
+	s := smallscheme.New(t)
+	tomasz := s.Join("Tomasz Nowak", "RA2", m.RoleVolunteer)
+	offer := s.Offer(tomasz.Person, m.OfferMentor, func(c *m.MakeOffer) { c.Facts.Capacity = 4 })
+	for _, guest := range guests(s, 4, 30) {
+		s.Ask(offer, guest)
 	}
+	w := open(s, tomasz)
+	w.Put(home.NewWith(w.Desk, w.store, homePage, failing{welcome.Section(w.Desk, w.store)}))
+	w.lacks("Staying now")
+	expect.Equal(t, w.leadsTo("View requests"), ui.To(ui.PageWelcome).Set("view", "mine"))
 }
 
 func TestAReadOnlyComputerSaysSo(t *testing.T) {
-	desk := uitest.New(t)
-	desk.Put(home.New(desk, &agenda{data: data{Store: empty.Store}}, ui.To(ui.PageHome)))
-	uitest.Lacks(t, desk.Page(), "You cannot make changes")
-	desk.Person = marketplace.Me{}
-	desk.Put(home.New(desk, &agenda{data: data{Store: empty.Store}}, ui.To(ui.PageHome)))
-	uitest.Wants(t, desk.Page(), "You cannot make changes")
+	s := smallscheme.New(t)
+	open(s, s.Founder).lacks("You cannot make changes")
+	s.Online = nil
+	copied := filepath.Join(s.Founder.Dir(), "settle.db") // without its keys
+	store, _, err := sqlite.Restore(t.Context(), copied, t.TempDir(), sqlite.Restoring{Options: s.Options()})
+	restored := s.Add(store, err)
+	open(s, restored).wants("You cannot make changes")
 }
 
 func TestAnIncidentIsAboveEverythingElse(t *testing.T) {
-	desk := uitest.New(t)
-	summary := today.Summary{Arriving: 3, First: []marketplace.Task{
-		{Kind: "see_incident", About: marketplace.ID{7}, Title: "Safety incident about Hana Host needs an owner"},
-		{Kind: marketplace.TaskPlaceArrival, Title: "Grace needs a bed"},
-	}}
-	desk.Put(home.New(desk, &agenda{data: data{Store: empty.Store}, summary: summary}, ui.To(ui.PageHome)))
-	_, after, _ := strings.Cut(uitest.Painted(desk.Page()), "Safety incident")
-	if !strings.Contains(after, today.ArrivingHeadline(3)) || !strings.Contains(after, "Grace") || strings.Contains(after, "Safety incident") {
-		t.Errorf("after the incident comes %q", after)
-	}
-	uitest.Press(t, desk, "View incident")
-	expect.Equal(t, desk.Routes, []ui.Route{ui.ToID(ui.PageIncident, marketplace.ID{7})})
+	s, tom := withLead(t)
+	guests(s, 9, 0)
+	incident := s.Do(tom, safety.Report{Person: s.Member("Hana Host"), Kind: safety.KindSafety, Text: "She shouted."}).Began[0]
+	w := open(s, s.Founder)
+	w.wantsInOrder("Safety incident", "Guest 0-", today.ArrivingHeadline(9))
+	expect.Equal(t, strings.Count(uitest.Painted(w.Page()), "Safety incident"), 1)
+	expect.Equal(t, w.leadsTo("View incident"), ui.ToID(ui.PageIncident, incident))
 }
 
-func TestSafetyTasksOpenTheirTabs(t *testing.T) {
-	for kind, want := range map[marketplace.TaskKind]string{
-		"renew_approval": "people?show=expiring&view=approvals", "approve": "people?show=waiting&view=approvals",
-		"review_stop": "people?view=stops", "older_computers": "people?view=stops",
-	} {
-		desk := uitest.New(t)
-		summary := today.Summary{First: []marketplace.Task{{Kind: kind, About: marketplace.ID{7}, Title: "A task"}}}
-		desk.Put(home.New(desk, &agenda{data: data{Store: empty.Store}, summary: summary}, ui.To(ui.PageHome)))
-		uitest.Press(t, desk, today.KindOf(kind).Button)
-		expect.Equal(t, desk.Routes[0].String(), want)
-	}
+func TestATaskForLaterKeepsItsDetail(t *testing.T) {
+	s, tom := withLead(t)
+	s.Guest("Ada", 1)
+	s.Guest("Bola", 15)
+	expect.Equal(t, open(s, tom).lines()[2:], []string{
+		"Today", "Ada Example arrives tomorrow and has no bed", "Find a room for 28 nights. They also need a pickup from London Heathrow.",
+		"This week", "Bola Example arrives on Wednesday 20 January and has no bed", "Find a room for 28 nights.",
+	})
 }
 
 func TestTheLineOfMissingBedsGoesBetweenSafetyAndOtherTasks(t *testing.T) {
-	desk, want := uitest.New(t), []string{"Move Ada", "2 people need a bed", "Cy arrives today"}
-	desk.Put(home.New(desk, &agenda{data: data{Store: empty.Store}, summary: today.Summary{
-		First: []marketplace.Task{{Kind: "move_guest", Title: want[0]}, {Kind: "arrives_today", Title: want[2]}}, BelowBeds: 1,
-		Lines: []today.Line{{Kind: marketplace.TaskPlaceArrival, Title: want[1], Button: "Find beds", NoBed: true, Urgent: true}},
-	}}, ui.To(ui.PageHome)))
-	var got []string
-	uitest.Walk(desk.Page(), func(o fyne.CanvasObject) {
-		if text, ok := o.(*xwidget.Text); ok && slices.Contains(want, text.Content) {
-			got = append(got, text.Content)
-		}
-	})
-	expect.Equal(t, got, want)
+	s := smallscheme.New(t)
+	host := s.Member("Hana Host")
+	s.MoveIn(s.Room(host), s.Guest("Ada", 1))
+	s.Do(s.Founder, safety.StopPlacements{Subject: host})
+	s.Book(s.Room(s.Member("Ivy Host")), s.Guest("Cy", 0), 0)
+	guests(s, 6, 4)
+	open(s, s.Founder).wantsInOrder("Ada Example", "6 people need a bed", "Cy Example")
+}
+
+func TestALineWithATaskForTodayIsNotUnderThisWeek(t *testing.T) {
+	s, tom := withLead(t)
+	for i, guest := range guests(s, 9, 1) {
+		s.Book(s.Room(s.Member(fmt.Sprint("Host ", i))), guest, 1) // and nobody has told the host
+	}
+	guests(s, 4, 15)
+	open(s, tom).wantsInOrder("9 people to phone", "This week", "4 people need a bed")
 }
 
 func TestHelpCoversOnlyTheReadersJob(t *testing.T) {
-	for roles, want := range map[marketplace.Roles][]string{
-		marketplace.RoleGuardian:  {"Today", "Your other tasks", "Concerns", "Keyboard"},
-		marketplace.RoleVolunteer: {"Today", "Your other tasks", "Coming up", "Keyboard"},
-		marketplace.RoleHost:      {"Today", "Your other tasks", "Coming up", "Double bookings", "Late answers", "Keyboard"},
+	for roles, want := range map[m.Roles][]string{
+		m.RoleGuardian:  {"Today", "Your other tasks", "Concerns", "Keyboard"},
+		m.RoleVolunteer: {"Today", "Your other tasks", "Coming up", "Keyboard"},
+		m.RoleHost:      {"Today", "Your other tasks", "Coming up", "Double bookings", "Late answers", "Keyboard"},
 	} {
-		desk := uitest.New(t)
-		desk.Person.Roles = roles
+		s := smallscheme.New(t)
+		w := open(s, s.Join("Siân Rees", "RA2", roles))
+		expect.Equal(t, strings.Contains(fmt.Sprint(w.screen.(ui.Helper).Help()), "Check the Speak up page"), roles == m.RoleGuardian, roles)
+		w.show(homePage.Set("tasks", "all"))
 		var headings []string
-		for _, section := range home.New(desk, &agenda{data: data{Store: empty.Store}}, ui.To(ui.PageHome)).(ui.Helper).Help() {
+		for _, section := range w.screen.(ui.Helper).Help() {
 			headings = append(headings, section.Heading)
 		}
 		expect.Equal(t, headings, want)
@@ -197,58 +179,48 @@ func TestHelpCoversOnlyTheReadersJob(t *testing.T) {
 }
 
 func TestATrustsLineOpensWhatItCounts(t *testing.T) {
-	desk := uitest.New(t)
-	desk.Put(home.New(desk, &agenda{
-		data:    data{Store: empty.Store},
-		summary: today.Summary{Lines: []today.Line{{Kind: marketplace.TaskPlaceArrival, Button: "Find beds"}}},
-		trusts:  []today.Trust{{Org: "RXX", Tasks: 2, Steps: true}},
-	}, ui.To(ui.PageHome)))
-	uitest.Lacks(t, desk.Page(), "View tasks")
-	uitest.Unfold(desk.Page())
-	for i, x := range [][3]string{{"Find beds", "own", "yes"}, {"View tasks", "trust", "RXX"}, {"View arrivals", "show", "gaps"}} {
-		uitest.Press(t, desk, x[0])
-		expect.Equal(t, desk.Routes[i].Get(x[1]), x[2])
-	}
+	s := smallscheme.New(t)
+	cora := s.Join("Cora Lane", "RA2", m.RoleCoordinator)
+	s.MoveIn(s.Room(s.Member("Hana Host")), s.Guest("Ada", 1))
+	s.Now = s.Now.AddDate(0, 0, 16) // so Ada's stay is about to end
+	s.Request(s.Room(s.Member("Ivy Host")), s.Guest("Bola", 15), 15)
+	guests(s, 8, 4)
+	w := open(s, cora)
+	expect.Equal(t, w.leadsTo("Find beds").Get("own"), "yes")
+	w.lacks("View tasks")
+	uitest.Unfold(w.Page())
+	expect.Equal(t, w.leadsTo("View arrivals").Get("show"), "gaps")
+	expect.Equal(t, w.leadsTo("View tasks").Get("trust"), "RA2")
+	w.show(w.Routes[0])
+	w.wants("Bola Example")
+	w.lacks("Guest 4-")
 }
 
 func TestAnOfferedRoomIsAboveTheFirstSteps(t *testing.T) {
-	desk := uitest.New(t)
-	desk.Put(home.New(desk, &agenda{data: data{Store: empty.Store}, summary: today.Summary{
-		Lines:      []today.Line{{Kind: "see_offered_room", Title: "2 rooms have been offered", Button: "View approvals"}},
-		FirstSteps: []marketplace.Task{{Kind: today.StepCap}},
-	}}, ui.To(ui.PageHome)))
-	above, _, hasSteps := strings.Cut(uitest.Said(desk.Page()), "Get started")
-	expect.Equal(t, hasSteps, true)
-	expect.Contains(t, above, "2 rooms have been offered")
+	s := smallscheme.New(t)
+	offerRoom(s)
+	open(s, s.Founder).wantsInOrder("Hana Host has offered a room in GU2", "Get started")
 }
 
 func TestGuestsWhoseArrivalIsNotRecordedAreAboveTheFirstSteps(t *testing.T) {
-	desk := uitest.New(t)
-	d := &scheme{agenda: agenda{data: data{Store: empty.Store}}, home: roster.Home{UnrecordedGuests: 3}}
-	d.home.Summary = today.Summary{
-		Lines:      []today.Line{{Kind: marketplace.TaskJourneySteps, Title: today.UnheardHeadline(3), Button: "View list", Unheard: true}},
-		FirstSteps: []marketplace.Task{{Kind: today.StepCap}},
+	s := smallscheme.New(t)
+	for i, guest := range guests(s, 4, 1) {
+		s.Book(s.Room(s.Member(fmt.Sprint("Host ", i))), guest, 1)
 	}
-	desk.Put(home.New(desk, d, ui.To(ui.PageHome)))
-	above, _, hasSteps := strings.Cut(uitest.Said(desk.Page()), "Get started")
-	expect.Equal(t, hasSteps, true)
-	expect.Contains(t, above, "Nobody has heard from 3 guests")
+	s.Now = s.Now.AddDate(0, 0, 20)
+	open(s, s.Founder).wantsInOrder("Nobody has heard from 4 guests", "Get started")
 }
 
 func TestRemindersGoWhenDismissed(t *testing.T) {
-	for kind, button := range map[marketplace.TaskKind]string{today.TaskNewerRents: "Dismiss", "review_law": "Hide for this tax year"} {
-		desk := uitest.New(t)
-		line := today.Line{Kind: kind, Only: &marketplace.Task{Kind: kind}}
-		desk.Put(home.New(desk, &agenda{data: data{Store: empty.Store}, summary: today.Summary{Lines: []today.Line{line}}}, ui.To(ui.PageHome)))
-		uitest.Press(t, desk, button)
-		uitest.Wants(t, desk.Page(), "You have no tasks today")
-	}
-}
+	s := smallscheme.New(t)
+	w := open(s, s.Founder)
+	w.wants("Newer average rents are available")
+	w.press("Dismiss")
+	w.lacks("Newer average rents are available")
 
-func TestAGuardianIsNeverToldThatThereIsNothingToDo(t *testing.T) {
-	desk := uitest.New(t)
-	desk.Person.Roles = marketplace.RoleGuardian
-	desk.Put(home.New(desk, &agenda{data: data{Store: empty.Store}}, ui.To(ui.PageHome)))
-	uitest.Wants(t, desk.Page(), "Check Speak up for concerns")
-	expect.Lacks(t, uitest.Said(desk.Page()), "no tasks")
+	s.Now = s.Now.AddDate(1, 0, 0)
+	w = open(s, s.Founder)
+	w.wants("Ask IT to update Settle")
+	w.press("Hide for this tax year")
+	w.lacks("Ask IT to update Settle")
 }

@@ -1,94 +1,79 @@
 package home_test
 
 import (
-	"context"
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
+	"time"
 
-	"fyne.io/fyne/v2"
-
-	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/home"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/smallscheme"
+	"settle.example/settle/internal/test/storetest"
 	m "settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/today"
 )
 
-type scheme struct {
-	agenda
-	home roster.Home
-}
-
-func (d *scheme) Home(context.Context, today.Query) (roster.Home, error) { return d.home, nil }
-
-// openScheme gives each trust more people without a bed than the one before.
-func openScheme(t *testing.T, trusts int, summary today.Summary) *uitest.Desk {
-	desk, d := uitest.New(t), &scheme{agenda: agenda{data: data{Store: empty.Store}}}
-	desk.Person.Roles, d.home.Summary = m.RoleCoordinator, summary
+// withTrusts adds a coordinator and more trusts. Each trust has more people without a bed tonight than the one before.
+func withTrusts(t *testing.T, trusts int) (*smallscheme.Scheme, *storetest.Computer) {
+	t.Helper()
+	s := smallscheme.New(t)
+	cora := s.Join("Cora Lane", "RA2", m.RoleCoordinator)
+	skipFirstSteps(t, cora)
+	var all m.Batch
 	for i := range trusts {
-		trust := roster.Trust{Org: fmt.Sprint("T", i), Name: fmt.Sprintf("Vale %c NHS Trust", 'A'+i), NoPayer: true}
-		trust.AddNoBed(m.DateOf(desk.Time) + 9)
-		for range i {
-			trust.AddNoBed(m.DateOf(desk.Time))
+		org := fmt.Sprint("RT", i)
+		s.Do(s.Founder, m.RecordOrganisation{Code: org, Name: fmt.Sprintf("Vale %c NHS Trust", 'A'+i), Type: m.OrgTrust})
+		for j := range i + 1 {
+			lands := m.InstantOf(s.Now.Add(6 * time.Hour))
+			if j == 0 {
+				lands += 9 * 24 * 3600
+			}
+			all.Commands = append(all.Commands, m.RecordArrival{
+				Facts:    m.ArrivalFacts{Org: org, Group: "nurse", At: lands, Airport: "LHR", Nights: 28},
+				Personal: m.Personal{Given: fmt.Sprintf("Guest %d-%d", i, j), Family: "Example"},
+			})
 		}
-		d.home.ByTrust = append(d.home.ByTrust, trust)
 	}
-	roster.SortTrusts(d.home.ByTrust)
-	desk.Window().Resize(fyne.NewSize(1366, 768))
-	desk.Put(home.New(desk, d, ui.To(ui.PageHome)))
-	return desk
+	s.Do(s.Founder, all)
+	return s, cora
 }
 
 func TestTheTableStartsWithTheWorstTrusts(t *testing.T) {
-	desk := openScheme(t, 12, today.Summary{})
-	follow := func(text string) {
-		uitest.Find(desk.Page(), func(l *xwidget.Link) bool { return l.Text == text }).OnTapped()
-	}
-	uitest.Wants(t, desk.Page(), "All 12 trusts", "Vale L", "11 tonight", "Vale H", "No payer recorded")
-	uitest.Lacks(t, desk.Page(), "Vale G")
-	follow("Show all 12 trusts")
-	follow("1")
-	expect.Equal(t, desk.Routes[0].String(), "arrivals?org=T0&who=nobed")
+	w := open(withTrusts(t, 6))
+	w.wants("All 7 trusts", "Vale F", "5 tonight", "Vale B", "None recorded")
+	w.lacks("Vale A")
+	uitest.Find(w.Page(), func(l *xwidget.Link) bool { return l.Text == "Show all 7 trusts" }).OnTapped()
+	uitest.Find(w.Page(), func(l *xwidget.Link) bool { return strings.HasPrefix(l.Hint, "No bed at Vale A") }).OnTapped()
+	expect.Equal(t, w.Routes[0].String(), "arrivals?org=RT0&who=nobed")
+}
 
-	alone := openScheme(t, 1, today.Summary{}).Page()
-	uitest.Wants(t, alone, "· Vale A", "No bed")
-	uitest.Lacks(t, alone, "Waiting for help")
+func TestTheOnlyTrustHasNoTable(t *testing.T) {
+	s, cora := withTrusts(t, 0)
+	s.Guest("Ada", 9)
+	w := open(s, cora)
+	w.wants("· Royal Surrey", "No bed 1")
+	w.lacks("Waiting for help")
 }
 
 func TestTheTableNeverHidesWhatIsUrgent(t *testing.T) {
-	summary := today.Summary{
-		First: slices.Repeat([]m.Task{{Kind: m.TaskPlaceArrival, Title: "Ada has no bed"}}, 4),
-		Lines: []today.Line{
-			{Button: "View", Title: "Backups have failed"},
-			{Button: "View", Title: "Calls to make", Routine: true},
-			{Button: "View", Title: "Rent to send", Routine: true},
-		},
-	}
-	for trusts, tasksFirst := range map[int]bool{4: false, 12: true} {
-		page := openScheme(t, trusts, summary).Page()
-		said := uitest.Said(page)
-		expect.Equal(t, strings.Index(said, "Ada has no bed") < strings.Index(said, "Waiting for help"), tasksFirst, trusts)
-		uitest.Wants(t, page, "Backups have failed")
-		uitest.Lacks(t, page, "Calls to make")
-		uitest.Unfold(page)
-		uitest.Wants(t, page, "Calls to make")
+	for trusts, order := range map[int][]string{3: {"Waiting for help", "Today"}, 6: {"Today", "Waiting for help"}} {
+		s, cora := withTrusts(t, trusts)
+		offerRoom(s)
+		w := open(s, cora)
+		w.wantsInOrder(order...)
+		w.wants("no recruitment lead")
+		w.lacks("Newer average rents", "has offered a room")
+		uitest.Unfold(w.Page())
+		w.wants("Newer average rents", "has offered a room")
 	}
 }
 
 func TestTheLeadOfTheOnlyTrustGetsALeadsPage(t *testing.T) {
-	desk, d := uitest.New(t), &scheme{agenda: agenda{data: data{Store: empty.Store}}}
-	desk.Person.Roles, d.home.ByTrust = m.RoleLead|m.RoleCoordinator, []roster.Trust{{Org: "T0", Name: "Vale NHS Trust"}}
-	d.home.Lines = []today.Line{
-		{Kind: "back_up_work", Only: &m.Task{Kind: "back_up_work", Title: "Back up your work"}, Later: true},
-		{Kind: m.TaskMarkLeft, Only: &m.Task{Kind: m.TaskMarkLeft, Title: "Has Ada left?"}},
-	}
-	desk.Put(home.New(desk, d, ui.To(ui.PageHome)))
-	uitest.Wants(t, desk.Page(), "This week", "Arriving within 7 days")
-	before, _, _ := strings.Cut(uitest.Said(desk.Page()), "Back up your work")
-	expect.Contains(t, before, "Has Ada left?")
+	s := smallscheme.New(t)
+	s.MoveIn(s.Room(s.Member("Hana Host")), s.Guest("Ada", 1))
+	s.Guest("Bola", 15)
+	w := open(s, s.Founder)
+	w.wants("Arriving within 7 days")
+	w.wantsInOrder("This week", "Bola Example", "Other tasks", "Back up your work")
 }

@@ -7,6 +7,7 @@ import (
 
 	"settle.example/settle/app/ui/callsheet"
 	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/smallscheme"
 	m "settle.example/settle/marketplace"
@@ -43,7 +44,7 @@ func TestADriverWhoExpectsAnotherFlightIsPhonedInTime(t *testing.T) {
 			namesGary := func(task m.Task) bool { return strings.Contains(task.Title, "Gary Webb") }
 			expect.Equal(t, slices.ContainsFunc(agenda.Tasks, namesGary), c.urgent)
 			d := s.Desk(s.Founder)
-			d.Put(callsheet.New(d, s.Founder.Store))
+			d.Put(callsheet.Open(d, s.Founder.Store, page, xwidget.RealTime))
 			uitest.Wants(t, d.Page(), "Gary Webb", "07700 900301", "Update pickup")
 
 			s.Do(s.Founder, meet)
@@ -51,7 +52,7 @@ func TestADriverWhoExpectsAnotherFlightIsPhonedInTime(t *testing.T) {
 			expect.NoError(t, err)
 			expect.Len(t, guest.Arranged, 1)
 			d = s.Desk(s.Founder)
-			d.Put(callsheet.New(d, s.Founder.Store))
+			d.Put(callsheet.Open(d, s.Founder.Store, page, xwidget.RealTime))
 			uitest.Lacks(t, d.Page(), "Gary Webb")
 		})
 	}

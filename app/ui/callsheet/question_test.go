@@ -11,15 +11,11 @@ import (
 
 func TestConfirmingSaysWhatToAskTheHostWithoutAnotherTick(t *testing.T) {
 	o := newOffice(t)
-	host := o.world.Join("Hana Host", "RA2", m.RoleHost)
-	room, dates := host.Room(), o.world.Stay(35, 28)
-	arrival := o.Arrival(func(c *m.RecordArrival) { c.Facts.Needs = m.NeedHalalKitchen })
-	booking := o.Request(room, arrival, dates)
-	o.world.Later()
-	host.Do(m.AcceptBooking{Booking: booking})
-	o.accepted = []m.BookingRow{{Booking: booking, Room: room, Arrival: arrival, Dates: dates, Guest: "Ada", Side: m.SideGuest}}
+	ada := o.Guest("Ada", 30)
+	o.ChangeGuest(ada, func(f *m.ArrivalFacts) { f.Needs = m.NeedHalalKitchen })
+	o.Do(o.Founder, accept(o.Request(o.Room(o.member("Hana Host")), ada, 30)))
 	o.show(page)
 	o.press("Confirm 1 booking")
-	uitest.Wants(t, o.Dialogs[0].Content, "For Ada", "Ask the host first about: halal kitchen.")
-	expect.Len(t, uitest.All[*xwidget.CheckBox](o.Dialogs[0].Content), 0)
+	uitest.Wants(t, o.desk.LastDialog().Content, "For Ada Example", "Ask the host first about: halal kitchen.")
+	expect.Len(t, uitest.All[*xwidget.CheckBox](o.desk.LastDialog().Content), 0)
 }

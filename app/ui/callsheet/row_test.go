@@ -11,14 +11,10 @@ import (
 	"settle.example/settle/app/internal/bookcall"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/callsheet"
-	"settle.example/settle/app/ui/home"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/internal/test/smallscheme"
 	m "settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -27,20 +23,24 @@ func laptop(width float32) fyne.Size { return fyne.NewSize(width-220, 768) }
 
 func TestARowHasTheDateAndPlaceOfItsEarliestOpenRequest(t *testing.T) {
 	o := newOffice(t)
-	o.request(1, "Ann Lee", 72)
-	a := o.request(2, "Emeka Nwosu", 24)
-	a.Room, a.Help, a.Node.Active, a.Contact.EmailIn.Seq = m.ID{}, m.OfferBuddy, true, 1
-	o.pairings = []m.PairingRow{
-		{Pairing: m.ID{7}, VolunteerID: a.Person, Guest: "Ifeoma", Kind: m.OfferBuddy, State: m.PairingAccepted},
-		{Pairing: m.ID{8}, VolunteerID: a.Person, Guest: "Jun", Kind: m.OfferPickup, State: m.PairingAccepted, At: o.now - 3*86400},
-	}
-	o.pairings[0].WantsToMove = o.now.Date()
+	o.emails("Emeka Nwosu")
+	emeka := o.member("Emeka Nwosu")
+	buddies := o.Offer(emeka, m.OfferBuddy, func(c *m.MakeOffer) { c.Facts.Capacity = 2 })
+	ifeoma := o.Guest("Ifeoma", 1)
+	buddy := o.Match(buddies, ifeoma)
+	o.Match(o.Offer(emeka, m.OfferPickup), ifeoma)
+	o.tellEveryone()
+	o.Now = o.Now.AddDate(0, 0, 2) // so the pickup is past
+	o.Do(o.lead, m.NoteWishToMove{Pairing: buddy})
+	o.request("Ann Lee")
+	o.Ask(buddies, o.guest(1))
+
 	o.show(page.Set("status", "waiting"))
-	o.Window().Resize(laptop(1024))
+	o.desk.Window().Resize(laptop(1024))
 	expect.Equal(t, o.rows(), []string{"Emeka Nwosu: Requested", "Ann Lee: Has not been emailed"})
 	expect.Contains(t, uitest.Painted(o.grid()), "Tomorrow")
-	rest := uitest.Said(o.Page())
-	for _, next := range []string{"Buddy for Guest 2", "Buddy for Ifeoma", "Ifeoma wants to move"} {
+	rest := uitest.Said(o.desk.Page())
+	for _, next := range []string{"Buddy for Guest 2", "Buddy for Ifeoma", "Ifeoma Example wants to move"} {
 		expect.Contains(t, rest, next)
 		_, rest, _ = strings.Cut(rest, next)
 	}
@@ -48,212 +48,200 @@ func TestARowHasTheDateAndPlaceOfItsEarliestOpenRequest(t *testing.T) {
 
 func TestSomeoneWhoHasJustDeclinedDoesNotLookAccepted(t *testing.T) {
 	o := newOffice(t)
-	person := o.world.Join("Abigail Nkosi", "RA2", m.RoleVolunteer|m.RoleHost)
-	offer, room, arrival := person.Offer(), person.Room(), o.Arrival()
-	pairing, booking := o.Device.Ask(offer, arrival), o.Request(room, arrival, o.world.Stay(35, 28))
-	o.world.Later()
-	person.Do(m.AnswerPairing{Pairing: pairing})
-	person.Do(m.DeclineBooking{Booking: booking})
-	id := o.world.Offer(offer).Facts.Volunteer
-	o.pairings = []m.PairingRow{{Pairing: m.ID{7}, VolunteerID: id, Volunteer: "Abigail Nkosi", Kind: m.OfferMentor, State: m.PairingAccepted}}
-	for _, decline := range []func(){
-		func() {
-			o.declinedHelp = []m.PairingRow{{Pairing: pairing, Offer: offer, VolunteerID: id, Volunteer: "Abigail Nkosi"}}
-		},
-		func() { o.declinedHelp, o.declinedRooms = nil, []m.BookingRow{{Booking: booking, Room: room}} },
+	abigail := o.member("Abigail Nkosi")
+	o.Match(o.Offer(abigail, m.OfferMentor), o.guest(30))
+	for _, decline := range []func() m.Command{
+		func() m.Command { return m.AnswerPairing{Pairing: o.Ask(o.Offer(abigail, m.OfferPickup), o.guest(30))} },
+		func() m.Command { return m.DeclineBooking{Booking: o.request("Abigail Nkosi")} },
 	} {
-		decline()
-		for days, want := range []bool{true, false} {
-			o.Time = o.world.Now().AddDate(0, 0, 2*days)
-			o.show(page)
-			expect.Equal(t, strings.Contains(uitest.Said(o.Page()), "Declined"), want)
-		}
+		o.Do(o.lead, decline())
+		o.show(page)
+		o.wants("Declined")
+		o.Now = o.Now.AddDate(0, 0, 2)
+		o.show(page)
+		o.lacks("Declined")
 	}
 }
 
 func TestAWaitingAnswerIsNamedAndItsUndoIsClearOfMessages(t *testing.T) {
+	o := newOffice(t)
+	o.request("Ann Lee")
+	o.show(page)
+	o.desk.Window().Resize(laptop(1024))
 	for key, want := range map[string]string{"a": "Accepted", "d": "Declined", "n": "No answer", "m": "Contacted"} {
-		o := newOffice(t)
-		o.request(1, "Ann Lee", 10)
-		o.show(page)
-		o.Window().Resize(laptop(1024))
 		o.keys(key)
 		expect.Equal(t, o.rows(), []string{"Ann Lee: " + want + " (saving)"})
-		undo := uitest.Find(o.Page(), func(b *xwidget.Button) bool { return b.Text == "Undo" })
+		undo := uitest.Button(o.desk.Page(), "Undo")
 		right := fyne.CurrentApp().Driver().AbsolutePositionForObject(undo).X + undo.Size().Width
 		expect.Equal(t, undo.Size().Width > 0 && right < laptop(1024).Width/3, true, "messages appear at the right")
+		o.keys("u")
 	}
 }
 
 func TestARowShowsACallAboutItsOtherRequests(t *testing.T) {
 	o := newOffice(t)
-	emailed := o.request(1, "Ann Lee", 24)
-	emailed.Node.Active, emailed.Contact.EmailIn.Seq = true, 1
-	o.show(page)
-	expect.Equal(t, o.grid().Cells(0)[2].Secondary, "")
-	o.request(1, "Ann Lee", 72)
-	o.reload()
+	o.leavesEarly("Ann Lee") // which no email may say
+	o.emails("Ann Lee")
+	o.request("Ann Lee")
+	o.show(page.Set("status", "waiting"))
 	expect.Equal(t, o.rows(), []string{"Ann Lee: Requested"})
 	expect.Equal(t, o.grid().Cells(0)[2].Secondary, "Also needs a call")
+	o.press("I have told them this")
+	o.wait()
+	expect.Equal(t, o.rows(), []string{"Ann Lee: Requested"})
+	expect.Equal(t, o.grid().Cells(0)[2].Secondary, "")
 }
 
 func TestALeadWithoutTheNumberCannotEndTheCallByASlip(t *testing.T) {
-	o := newOffice(t)
-	a := o.request(1, "Rita Royal", 24)
-	a.Phone, a.MayAnswer, a.OrgName = "", false, "Royal Surrey"
+	o := tomsOffice(t)
+	o.Join("Megan Price", "RXX", m.RoleLead)
+	o.elsewhere("Rita Royal")
+	o.Request(o.Room(o.member("Rita Royal")), o.guest(2), 2)
 	o.show(page)
-	o.wants("Ask the leads at Royal Surrey to phone them", "I have spoken to them myself")
+	o.wants("Ask Megan Price or Maya Okafor to phone them", "I have spoken to them myself")
 	o.keys("mn")
-	expect.Equal(t, o.rows(), []string{"Rita Royal: Has not been emailed"})
+	expect.Equal(t, o.rows(), []string{"Rita Royal: Requested"})
 	o.press("I have spoken to them myself")
-	expect.Contains(t, uitest.Said(o.Page()), "Rita Royal has been contacted.")
+	o.wants("Rita Royal has been contacted.")
 }
 
 func TestALeadIsToldThatARequestIsForThem(t *testing.T) {
-	o := newOffice(t)
-	o.Desk.Person.Person = o.request(1, "Tom Price", 24).Person
+	o := tomsOffice(t)
+	own := o.As(o.Founder).Request(o.Room(o.lead.Person), o.guest(30), 30)
 	o.show(page)
 	expect.Equal(t, o.rows(), []string{"Tom Price: Needs your answer"})
 	o.wants("This request is for you.")
-	o.request(2, "Ann Lee", 72)
+	o.request("Ann Lee")
 	o.show(page.Set("status", "waiting"))
 	expect.Equal(t, o.rows(), []string{"Ann Lee: Has not been emailed"})
 	o.show(page)
 	o.press("Accept")
-	expect.Contains(t, uitest.Said(o.Page()), "You have accepted.")
+	o.wants("You have accepted.")
+	o.wait()
+	expect.Equal(t, o.states(own), "accepted", o.desk.Failed)
 }
 
 func TestAConfirmedBookingStaysListedUntilItHasAnAddress(t *testing.T) {
 	o := newOffice(t)
-	for title, importKey := range map[string][16]byte{"Attic": {1}, "Annexe": {}} { // only an import can lack one
-		host := o.world.Join("Host of "+title, "RA2", m.RoleHost|m.RoleLead)
-		room, dates := host.Room(func(c *m.ListRoom) { c.Words.Title, c.Facts.Import = title, importKey }), o.world.Stay(35, 28)
-		booking := o.Booked(host, room, o.Arrival(), dates)
-		o.confirmed = append(o.confirmed, m.BookingRow{Booking: booking, Room: room, Dates: dates, State: m.StateConfirmed, Side: m.SideGuest})
+	for title, address := range map[string]string{"Attic": "", "Annexe": "2 Mill Lane, Guildford GU2 7XX"} { // only an import can lack one
+		facts := m.RoomFacts{HostOrg: "RA2", Outcode: "GU2", Area: "Guildford", Guests: 1, Import: m.ImportKey(m.AggregateRoom, "RA2", title)}
+		room := m.ImportRoom{Facts: facts, Words: m.RoomWords{Title: title}, Week: 90_00, Owner: o.member("Host of " + title), Address: address}
+		o.Do(o.Founder, room)
+		imported, err := o.lead.Rooms(t.Context(), m.RoomFilter{Text: title})
+		expect.NoError(t, err)
+		booking := o.Request(imported[0].Room, o.guest(30), 30)
+		o.Do(o.Founder, accept(booking))
+		o.Do(o.lead, m.ConfirmBooking{Booking: booking})
 	}
+	o.tellEveryone()
 	o.show(page)
-	expect.Equal(t, o.rows(), []string{"The host of “Attic”: Address is missing"})
+	expect.Equal(t, o.rows(), []string{"Host of Attic: Address is missing"})
 	o.wants("This room has no address", "Enter address")
 }
 
 func TestAMovedPickupIsDueAtTheEarlierTimeAndHasTheDriversNumber(t *testing.T) {
-	for _, days := range []m.Instant{-2, 2} {
+	for days, want := range map[m.Instant][2]string{-2: {"2 Feb", "2 February"}, 2: {"4 Feb", "6 February"}} {
 		o := newOffice(t)
-		a := o.request(1, "Joel Joyce", 24)
-		a.Room, a.Help, a.Stage, a.Node.Active, a.Contact.EmailIn.Seq = m.ID{}, m.OfferPickup, notice.Confirmed, true, 1
-		a.Meeting, a.WasAirport, a.Airport, a.Moved = o.now+30*86400, "LHR", "LGW", o.now
-		a.WasLanding, a.Lands = a.Meeting, a.Meeting+days*86400
-		o.pairings = []m.PairingRow{{
-			Pairing: a.ID, VolunteerID: a.Person, Kind: a.Help, State: m.PairingAccepted, At: a.Meeting, Lands: a.Lands, Airport: a.Airport,
-		}}
+		o.emails("Joel Joyce")
+		guest := o.guest(30)
+		o.Match(o.Offer(o.member("Joel Joyce"), m.OfferPickup), guest)
+		o.tellEveryone()
+		o.ChangeGuest(guest, func(f *m.ArrivalFacts) { f.At, f.Airport = f.At+days*24*3600, "LGW" })
 		o.show(page)
-		expect.Equal(t, o.grid().Cells(0)[3].Text, min(a.Meeting, a.Lands).Date().Time().Format("2 Jan"))
-		o.wants("07700 900123", "Flight change", "The flight now lands on "+m.LandingInFull(a.Lands)+" at LGW")
+		expect.Equal(t, o.grid().Cells(0)[3].Text, want[0])
+		o.wants("07700 900111", "Flight change", "The flight now lands on "+want[1]+" 2027, 16:00 at LGW")
 	}
 }
 
 func TestARequestGivesItsTermsOnceInRows(t *testing.T) {
 	o := newOffice(t)
-	a := o.request(1, "Hana Host", 5)
-	booking := m.BookingDetail{BookingRow: m.BookingRow{Dates: a.Dates, Week: 120_00}, Fold: m.Booking{Dates: a.Dates, Week: 120_00}}
-	a.Stay, a.Pays = new(payment.Of(m.PaymentFacts{}, &booking, nil)), "The same in a sentence."
-	o.show(ui.To(ui.PageCallSheet))
-	o.wants("Arrives", a.Dates.From.Long(), a.Dates.To.Long(), "£120 a week", "Who pays")
-	uitest.Lacks(t, o.Page(), "Request:", a.Pays)
+	booking := o.request("Hana Host")
+	o.Do(o.lead, payment.Set{Booking: booking, Terms: m.PaymentTerms{Payer: m.PayerTrust}})
+	o.show(page)
+	o.wants("Arrives", "4 February 2027", "4 March 2027", "£110 a week", "Trust pays\n£440 for 28 nights")
+	o.lacks("Request:")
+	expect.Equal(t, strings.Count(uitest.Painted(o.desk.Page()), "£440"), 1)
 	o.press("View person")
-	expect.Equal(t, o.Routes[len(o.Routes)-1], ui.ToID(ui.PagePeople, a.Person))
+	expect.Equal(t, o.desk.Routes, []ui.Route{ui.ToID(ui.PagePeople, o.member("Hana Host"))})
 
-	a.Lands, a.Moved = m.InstantOf(a.Dates.From.Time())+3600, o.now
-	a.Airport = "LGW"
+	o.ChangeGuest(o.Booking(booking).Arrival, func(f *m.ArrivalFacts) { f.At, f.Airport = f.At+4*3600, "LGW" })
 	o.reload()
-	o.wants("now lands on", "Who pays")
+	o.wants("now lands on", "Trust pays")
 }
 
 func TestEachTabCountsItsRowsAndASearchLooksOnAllOfThem(t *testing.T) {
 	o := newOffice(t)
-	o.accepting()
-	o.request(1, "Ann Lee", 1)
-	o.request(1, "Ann Lee", 72)
-	emailed := o.request(2, "Nora Field", 72)
-	emailed.Node.Active, emailed.Contact.EmailIn.Seq = true, 1
-	o.calls = []m.CallRow{{State: m.CallRanOut, Arrival: m.ID{7}, Name: "Ben", Nights: o.world.Stay(3, 28)}}
+	o.Request(o.Room(o.member("Ann Lee")), o.guest(0), 0)
+	o.request("Ann Lee")
+	o.accepted("Wendy Women", forWomen)
+	o.accepted("Ivy Host")
+	o.emails("Nora Field")
+	o.request("Nora Field")
+	o.Do(o.lead, m.DeclineBooking{Booking: o.searchForRoom(o.Guest("Benedict", 30))})
 	o.show(page)
 	expect.Equal(t, o.grid().Cells(0), []xwidget.Cell{
 		{Text: "Ann Lee", Bold: true, Secondary: "Host"},
-		{Text: "Guest 1", Secondary: "and 1 more"},
+		{Text: "Guest 1 Example", Secondary: "and 1 more"},
 		{Text: "Has not been emailed"},
 		xwidget.TagCell(look.Warning, "Today"),
 	})
-	tabs := uitest.All[*xwidget.Tabs](o.Page())[0]
+	tabs := uitest.All[*xwidget.Tabs](o.desk.Page())[0]
 	expect.Len(t, tabs.Options, 3)
-	for i, want := range []int{5, 1} {
+	for i, want := range []int{4, 1} {
 		tabs.OnChosen(tabs.Options[i].Value)
 		expect.Len(t, o.rows(), want)
 		expect.Contains(t, tabs.Options[i].Label, fmt.Sprintf("(%d)", want))
 	}
-	uitest.All[*xwidget.TextField](o.Page())[0].OnChanged("ben")
+	uitest.All[*xwidget.TextField](o.desk.Page())[0].OnChanged("benedict")
 	expect.Equal(t, o.rows(), []string{"Nobody yet: Needs a room"})
 
-	for status, want := range map[string]int{"contact": 1, "confirm": 3, "nobody": 1, "asked": 1, "phone": 1, "arranged": 0, "news": 0} {
+	for status, want := range map[string]int{"contact": 1, "confirm": 2, "nobody": 1, "asked": 1, "phone": 1, "arranged": 0, "news": 0} {
 		o.show(page.Set("status", status))
-		expect.Len(t, o.rows(), want)
-		expect.Len(t, uitest.All[*xwidget.Tabs](o.Page())[0].Options, 3)
+		expect.Len(t, o.rows(), want, status)
+		expect.Len(t, uitest.All[*xwidget.Tabs](o.desk.Page())[0].Options, 3)
 	}
 }
 
 func TestAnOutingIsOneQuestion(t *testing.T) {
 	o := newOffice(t)
-	for range 3 {
-		a := o.request(1, "Ann Lee", 24)
-		a.Room, a.Help, a.Offer, a.Meeting = m.ID{}, m.OfferTour, m.ID{5}, o.now+9*86400
+	tour, at := o.Offer(o.member("Ann Lee"), m.OfferTour, func(c *m.MakeOffer) { c.Facts.Capacity = 3 }), m.InstantOf(o.Now.AddDate(0, 0, 9))
+	var guests []m.ID
+	for i := range 3 {
+		guests = append(guests, o.guest(1))
+		o.Do(o.lead, m.AskVolunteer{Offer: tour, Arrival: guests[i], At: at})
 	}
-	o.show(page)
-	o.wants("for 3 guests", "Guest 1, Guest 2 and Guest 3")
-	uitest.Lacks(t, o.Page(), "for Guest 3")
-	o.press("They said yes")
-	o.wait()
-	expect.Len(t, o.Done, 3)
-
 	o.show(page)
 	o.press("Show each guest")
 	o.wants("for Guest 3", "Yes to all")
+
+	o.show(page)
+	o.wants("for 3 guests", "Guest 1 Example, Guest 2 Example and Guest 3 Example")
+	o.lacks("for Guest 3")
+	o.press("They said yes")
+	o.wait()
+	for _, guest := range guests {
+		expect.Equal(t, o.pairings(guest)[0].State, m.PairingAccepted)
+	}
 }
 
 func TestHelpNamesTheEmailButton(t *testing.T) {
 	o := newOffice(t)
 	o.show(page)
-	help := o.screen.(interface{ Help() []ui.HelpSection }).Help()
-	expect.Contains(t, fmt.Sprint(help), "W: "+strings.ToLower(bookcall.EmailInstead))
+	expect.Contains(t, fmt.Sprint(o.screen.(ui.Helper).Help()), "W: "+strings.ToLower(bookcall.EmailInstead))
 }
 
-func TestARowAndItsTaskShowTheLastCallUntilSomeoneAnswers(t *testing.T) {
-	s := smallscheme.New(t)
-	s.Request(s.Room(s.Member("Imran Shah")), s.Guest("Maria", 20), 20)
-	call := func() *notice.Notice {
-		sheet, err := s.Founder.Notices(t.Context(), m.ID{})
-		expect.NoError(t, err)
-		return &sheet[0]
+func TestARowShowsTheLastCallUntilSomeoneAnswers(t *testing.T) {
+	o := newOffice(t)
+	o.request("Imran Shah")
+	for _, clock := range []string{"11:01", "12:01"} {
+		o.Now = o.Now.Add(time.Hour)
+		o.show(page)
+		o.keys("ns")
+		expect.Equal(t, o.grid().Cells(0)[2].Secondary, "No answer at "+clock)
 	}
-	shown := func() (row, task string) {
-		d := s.Desk(s.Founder)
-		d.Put(callsheet.New(d, s.Founder.Store))
-		if grids := uitest.All[*xwidget.Grid](d.Page()); len(grids) > 0 && grids[0].Len() > 0 {
-			row = grids[0].Cells(0)[2].Secondary
-		}
-		d.Put(home.New(d, s.Founder.Store, ui.To(ui.PageHome)))
-		return row, uitest.Said(d.Page())
-	}
-	for _, clock := range []string{"10:15", "11:15"} {
-		s.Now, _ = time.Parse(time.DateTime, "2027-01-05 "+clock+":00")
-		s.Do(s.Founder, call().NoAnswer())
-		row, task := shown()
-		expect.Equal(t, row, "No answer at "+clock)
-		expect.Contains(t, task, "No answer at "+clock)
-	}
-	s.Now = s.Now.AddDate(0, 0, 1)
-	row, _ := shown()
-	expect.Equal(t, row, "No answer on 5 January at 11:15")
-	s.Do(s.Founder, call().Told(m.InstantOf(s.Now)))
-	row, task := shown()
-	expect.Lacks(t, row+task, "No answer")
+	o.Now = o.Now.AddDate(0, 0, 1)
+	o.show(page)
+	expect.Equal(t, o.grid().Cells(0)[2].Secondary, "No answer on 5 January at 12:01")
+	o.keys("ms")
+	expect.Equal(t, o.grid().Cells(0)[2].Secondary, "")
 }

@@ -4,19 +4,19 @@ import (
 	"testing"
 
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/uitest"
-	"settle.example/settle/app/ui/welcome"
-	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/internal/test/smallscheme"
+	m "settle.example/settle/marketplace"
 )
 
 func TestPlacesLeftIsNeverNegative(t *testing.T) {
-	for kind, want := range map[marketplace.OfferKind]string{marketplace.OfferPickup: "2", marketplace.OfferBuddy: "0"} {
-		desk := uitest.New(t)
-		d := &data{offers: []marketplace.OfferRow{{State: marketplace.OfferOpen, Taken: 4, Facts: marketplace.OfferFacts{Kind: kind, Capacity: 2}}}}
-		desk.Put(welcome.New(desk, d, ui.To(ui.PageWelcome)))
-		cells := uitest.All[*xwidget.Grid](desk.Page())[0].Cells(0)
-		expect.Equal(t, cells[len(cells)-1].Text[:1], want)
+	s := smallscheme.New(t)
+	later := s.Guest("Chi", 220)
+	for kind, want := range map[m.OfferKind]string{m.OfferPickup: "1", m.OfferBuddy: "0"} {
+		offer := s.Offer(s.Member("Volunteer for "+kind.String()), kind)
+		s.Match(offer, s.Guest("Ada", 10))
+		s.Match(offer, s.Guest("Bola", 110)) // once Ada needs no more help
+		cells := grid(open(s, s.Founder, ui.To(ui.PageWelcome).Set("kind", kind.String()).SetID("arrival", later))).Cells(0)
+		expect.Equal(t, cells[len(cells)-1].Text, want, kind, cells)
 	}
 }

@@ -11,17 +11,18 @@ import (
 
 func TestADriverReportsAProblemWithOnePassenger(t *testing.T) {
 	c := newCar(t, 3)
-	uitest.Wants(t, c.desk.Page(), "Waiting for your")
-	uitest.Press(t, c.desk, "Report a problem")
-	input[*xwidget.RadioGroup](c.desk, 0).Selected = 1
-	submit(c.desk)
-	input[*xwidget.Select](c.desk, 0).SetValue(string(safety.KindOther))
-	input[*xwidget.TextField](c.desk, 0).SetText("A stranger tried to collect her.")
-	submit(c.desk)
-	expect.Equal(t, c.desk.Done[0].(safety.Report).Pairing, c.pairings[1].Pairing)
+	desk := c.mine()
+	uitest.Wants(t, desk.Page(), "Waiting for your")
+	uitest.Press(t, desk, "Report a problem")
+	input[*xwidget.RadioGroup](desk, 0).SetValue("Bola Example")
+	submit(desk)
+	input[*xwidget.Select](desk, 0).SetValue(string(safety.KindOther))
+	input[*xwidget.TextField](desk, 0).SetText("A stranger tried to collect her.")
+	submit(desk)
+	expect.Equal(t, desk.Done[0].(safety.Report).Pairing, c.pairings[1])
 
-	c.world.Founder.Do(safety.Report{Pairing: c.pairings[0].Pairing, Kind: safety.KindSafety, Text: "He drove too fast."})
-	c.open(c.driver, minePage)
-	uitest.Wants(t, c.desk.Page(), "A stranger tried to collect her.")
-	uitest.Lacks(t, c.desk.Page(), "too fast", "Safety incident")
+	c.Do(c.Founder, safety.Report{Pairing: c.pairings[0], Kind: safety.KindSafety, Text: "He drove too fast."})
+	page := c.mine().Page()
+	uitest.Wants(t, page, "A stranger tried to collect her.")
+	uitest.Lacks(t, page, "too fast", "Safety incident")
 }

@@ -1,11 +1,10 @@
 package welcome_test
 
 import (
-	"context"
-	"fmt"
+	"slices"
+	"strings"
 	"testing"
-
-	"fyne.io/fyne/v2"
+	"time"
 
 	"settle.example/settle/app/internal/ownpage"
 	"settle.example/settle/app/ui"
@@ -13,213 +12,237 @@ import (
 	"settle.example/settle/app/ui/welcome"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/smallscheme"
+	"settle.example/settle/internal/test/storetest"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/coming"
-	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
 )
 
-var minePage = ui.To(ui.PageWelcome).Set("view", "mine")
-
-func lastDialog(desk *uitest.Desk) *uitest.Shown { return &desk.Dialogs[len(desk.Dialogs)-1] }
-
-// submit presses the last dialog's main button, and reports whether the dialog closed.
-func submit(desk *uitest.Desk) bool {
-	lastDialog(desk).Verbs[1].Do()
-	return lastDialog(desk).Closed
-}
-
-func input[W fyne.CanvasObject](desk *uitest.Desk, n int) W {
-	return uitest.All[W](lastDialog(desk).Content)[n]
-}
-
-func pageWith(t *testing.T, p m.PairingRow) *uitest.Desk {
-	desk := volunteer(t)
-	desk.SayYes, p.Pairing, p.Side, p.Guest = true, id(1), m.SideHost, "Amara Osei"
-	desk.Put(welcome.New(desk, &data{pairings: []m.PairingRow{p}}, minePage))
-	return desk
-}
-
-func ongoing(kind m.OfferKind, daysAgo m.Date, contacts ...m.ContactLogged) m.PairingRow {
-	return m.PairingRow{Kind: kind, State: m.PairingAccepted, Begins: date(21) - daysAgo, Contacts: contacts}
-}
-
 func TestAVolunteerSeesOnlyTheirOwnHelp(t *testing.T) {
-	desk := volunteer(t)
-	uitest.Shot(t, desk, "welcome-mine", welcome.New(desk, busy(), ui.To(ui.PageWelcome)))
+	h := newHelper(t)
+	buddy := h.supports(m.OfferBuddy)
+	h.wait(20)
+	h.Do(h.tomasz, m.LogContact{Pairing: buddy, On: h.Today() - 15})
+	h.Do(h.tomasz, m.LogContact{Pairing: buddy, On: h.Today() - 8, How: m.ContactCall})
+	h.Do(h.tomasz, m.LogContact{Pairing: buddy, On: h.Today() - 1, How: m.ContactMissed})
+	lift := h.Offer(h.tomasz.Person, m.OfferPickup, func(c *m.MakeOffer) { c.Facts.Capacity, c.Facts.Days = 2, 0x60 })
+	h.Ask(lift, h.Guest("Ikhidie", 5))
+	h.askFor(h.offers(m.OfferTour, 1), h.Guest("Dhruv", 1), 9)
+	h.Match(h.Offer(h.Member("Ann Clarke"), m.OfferBuddy), h.Guest("Leila", 3))
+
+	desk := open(h.Scheme, h.tomasz, ui.To(ui.PageWelcome))
+	uitest.Picture(t, desk, "welcome-mine")
 	uitest.Wants(t, desk.Page(), "2 requests to answer", "Last in touch\n8 days ago (call)\nLast attempt yesterday", "2 passenger seats · Weekends")
 	uitest.Lacks(t, desk.Page(), "Leila", "Arranged help")
 }
 
-func TestWhatAPairingShows(t *testing.T) {
-	for _, c := range []struct {
-		row          m.PairingRow
-		wants, lacks string
-	}{
-		{m.PairingRow{AnswerBy: at(23, 9), Deadline: at(26, 9)}, "Answer by Monday 23 November, 09:30", "Stop helping"},
-		{m.PairingRow{AnswerBy: at(23, 9), Deadline: at(26, 9)}, "others may be asked too. You can still answer until Thursday", "as soon as"},
-		{m.PairingRow{AnswerBy: at(20, 9), Deadline: at(26, 9)}, "Other volunteers may also have been asked", "Answer by"},
-		{m.PairingRow{Consented: true}, "has been accepted but is not confirmed yet", "Decline"},
-		{m.PairingRow{Kind: m.OfferPickup, At: at(29, 6), Lands: at(30, 6)}, "now arrives on 30 November", "arrival pack"},
-		{m.PairingRow{Kind: m.OfferPickup, PairingDetails: m.PairingDetails{Party: 3}}, "At least 3 passengers", "one car"},
-		{m.PairingRow{Kind: m.OfferPickup, Terminal: "5", Destination: "Leeds LS2"}, "Terminal 5\nFlight\nNot known yet\n1 passenger\nGoing to\nLeeds LS2", "family"},
-		{m.PairingRow{State: m.PairingAccepted, PairingDetails: m.PairingDetails{ContactBy: "Text"}}, "Preferred contact\nText", "Week"},
-		{m.PairingRow{Job: "Nurse at Leeds General Infirmary"}, "Nurse at Leeds General Infirmary", "Lead\n"},
-		{m.PairingRow{Lead: "Megan Price"}, "Lead\nMegan Price", "Lead’s note"},
-		{ongoing(m.OfferBuddy, -3), "Starts\n24 November 2026", "Time to get in touch"},
-		{ongoing(m.OfferBuddy, 6), "Week\n1 of 12", "Time to get in touch"},
-		{ongoing(m.OfferBuddy, 83), "Time to get in touch", "Mark as finished"},
-		{ongoing(m.OfferBuddy, 84), "Mark as finished", "of 12"},
-		{ongoing(m.OfferMentor, 30), "Week\n5\n", "Time to get in touch"},
-		{ongoing(m.OfferMentor, 1), "will expect you to get in touch", "Time to get in touch"},
-		{ongoing(m.OfferMentor, 1, m.ContactLogged{On: date(21)}), "Last in touch\ntoday", "will expect you"},
-		{ongoing(m.OfferBuddy, 30, m.ContactLogged{On: date(21)}), "Last in touch\ntoday", "We met today"},
-	} {
-		desk := pageWith(t, c.row)
-		uitest.Wants(t, desk.Page(), c.wants)
-		uitest.Lacks(t, desk.Page(), c.lacks)
-	}
+func TestARequestInTurnSaysHowLongThereIsToAnswer(t *testing.T) {
+	h := newHelper(t)
+	h.Now = h.Now.Add(6 * time.Hour)
+	offers := []m.ID{h.offers(m.OfferBuddy, 1), h.Offer(h.Member("Ann Clarke"), m.OfferBuddy)}
+	h.Do(h.Founder, match.AskInTurn{Requests: []match.Request{{Need: match.Need{Arrival: h.Guest("Amara", 5), Kind: m.OfferBuddy}, Offers: offers}}})
+	h.shows("Answer by tomorrow, 10:00", "Stop helping")
+	h.shows("others may be asked too. You can still answer until Sunday 7 February, 16:00", "as soon as")
+	h.Now = h.Now.Add(60 * time.Hour)
+	h.shows("Other volunteers may also have been asked", "Answer by")
 }
 
-type withPlan struct{ *data }
+func TestAnAnswerWaitsForTheComputerThatManagesTheOffer(t *testing.T) {
+	h := newHelper(t)
+	offer := h.Do(h.Founder, m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferBuddy, Volunteer: h.tomasz.Person, Capacity: 1}}).Began[0]
+	h.Ask(offer, h.Guest("Amara", 30))
+	h.Online = []*storetest.Computer{h.tomasz}
+	h.presses("Accept")
+	h.shows("has been accepted but is not confirmed yet", "Decline")
+}
 
-func (withPlan) Plan(context.Context, m.ID) (coming.Plan, error) {
-	return coming.Plan{LeadName: "Megan Price", LeadPhone: coming.Detail{Text: "01632 960111"}}, nil
+func TestWhatAPickupShows(t *testing.T) {
+	h := newHelper(t)
+	amara := h.Guest("Amara", 20)
+	h.ChangeGuest(amara, func(f *m.ArrivalFacts) { f.Site = "RA201" })
+	h.Do(h.Founder, m.EditPersonal{Arrival: amara, Edit: func(p *m.Personal) { p.Terminal = "5" }})
+	h.Book(h.Room(h.Member("Hana Host")), amara, 20)
+	h.Ask(h.offers(m.OfferPickup, 4), amara)
+	h.shows("Terminal 5\nFlight\nNot known yet\n1 passenger\nGoing to\nGuildford GU2", "family")
+	h.shows("Nurse at Royal Surrey County Hospital", "Week")
+	h.shows("Lead\nMaya Okafor", "Lead’s note")
+	h.delay(amara, 24*time.Hour)
+	h.shows("It now lands at LHR on 26 January 2027, 10:00.", "arrival pack")
+}
+
+func TestAFamilyNeedsMoreSeats(t *testing.T) {
+	h := newHelper(t)
+	amara := h.Guest("Amara", 20)
+	h.ChangeGuest(amara, func(f *m.ArrivalFacts) { f.Needs = m.NeedCouple | m.NeedChildren })
+	h.Ask(h.offers(m.OfferPickup, 4), amara)
+	h.shows("At least 3 passengers", "one car")
+}
+
+func TestWhatABuddySeesWeekByWeek(t *testing.T) {
+	h := newHelper(t)
+	amara := h.Guest("Amara", 3)
+	h.Do(h.Founder, m.RecordAnswers{Arrival: amara, Texts: map[m.Field]string{m.FieldContactBy: "Text"}})
+	buddy := h.Match(h.offers(m.OfferBuddy, 1), amara)
+	h.shows("Preferred contact\nText", "Week")
+	h.shows("Starts\n8 January 2027", "Time to get in touch")
+	h.wait(3 + 6)
+	h.shows("Week\n1 of 12", "Time to get in touch")
+	h.wait(24)
+	h.Do(h.tomasz, m.LogContact{Pairing: buddy})
+	h.shows("Last in touch\ntoday", "We met today")
+	h.wait(53)
+	h.shows("Time to get in touch", "Mark as finished")
+	h.wait(1)
+	h.shows("Mark as finished", "of 12")
+}
+
+func TestWhatAMentorSeesWeekByWeek(t *testing.T) {
+	h := newHelper(t)
+	mentor := h.supports(m.OfferMentor)
+	h.wait(1)
+	h.shows("will expect you to get in touch", "Time to get in touch")
+	h.Do(h.tomasz, m.LogContact{Pairing: mentor})
+	h.shows("Last in touch\ntoday", "will expect you")
+	h.wait(29)
+	h.shows("Week\n5\n", "Time to get in touch")
 }
 
 func TestADriverKnowsWhatToDoAboutANewLanding(t *testing.T) {
-	p := m.PairingRow{
-		Pairing: id(1), Side: m.SideHost, Kind: m.OfferPickup, State: m.PairingAccepted, At: at(20, 6), Lands: at(30, 9), Flight: "VS412",
-	}
-	desk := volunteer(t)
-	desk.Put(welcome.New(desk, withPlan{&data{pairings: []m.PairingRow{p}}}, minePage))
-	uitest.Wants(t, desk.Page(), p.Lands.String(), "VS412", coming.AdviceForDriver(p.At), "Megan Price, 01632 960111")
-	uitest.Lacks(t, desk.Page(), "needs to rearrange", "Record what happened")
-	uitest.Press(t, desk, "I can still go")
-	expect.Equal(t, desk.Done, []m.Command{m.StillGo{Pairing: p.Pairing, Lands: p.Lands}})
+	h := newHelper(t)
+	h.Do(h.Founder, m.SetContact{Phone: new("01632 960111")})
+	amara := h.Guest("Amara", 2)
+	h.Do(h.Founder, m.EditPersonal{Arrival: amara, Edit: func(p *m.Personal) { p.Flight = "VS412" }})
+	h.Match(h.offers(m.OfferPickup, 1), amara)
+	was := h.Arrival(amara).At
+	h.delay(amara, 10*24*time.Hour)
+	h.wait(3)
+	page := h.mine().Page()
+	uitest.Wants(t, page, "17 January 2027, 10:00", "VS412", coming.AdviceForDriver(was), "Maya Okafor, 01632 960111")
+	uitest.Lacks(t, page, "needs to rearrange", "Record what happened")
+	h.presses("I can still go")
+	h.expectMeets(amara)
+}
+
+// expectMeets checks that a guest's pickup has been agreed for her present landing.
+func (h *helper) expectMeets(guest m.ID) {
+	h.T.Helper()
+	agreed, err := h.Founder.Pairings(h.T.Context(), m.PairingFilter{Arrival: guest, Open: true})
+	expect.NoError(h.T, err)
+	expect.Len(h.T, agreed, 1)
+	expect.Equal(h.T, agreed[0].State, m.PairingAccepted)
+	expect.Equal(h.T, agreed[0].At, h.Arrival(guest).At)
 }
 
 func TestADriverAcceptsTheNewLanding(t *testing.T) {
-	p := m.PairingRow{Pairing: id(1), Side: m.SideHost, Kind: m.OfferPickup, State: m.PairingAsked, At: at(30, 6), Lands: at(30, 9)}
-	desk := volunteer(t)
-	desk.Put(welcome.New(desk, &data{pairings: []m.PairingRow{p}}, minePage))
-	uitest.Wants(t, desk.Page(), "The flight has changed")
-	uitest.Press(t, desk, "Accept")
-	lastDialog(desk).Verbs[1].Do()
-	expect.Equal(t, desk.Done, []m.Command{m.AcceptPairing{Pairing: p.Pairing, NoPhone: true, Lands: p.Lands}})
+	h := newHelper(t)
+	amara := h.Guest("Amara", 20)
+	h.Ask(h.offers(m.OfferPickup, 1), amara)
+	h.delay(amara, 6*time.Hour)
+	h.shows("The flight has changed", "I can still go")
+	h.presses("Accept")
+	h.expectMeets(amara)
 }
 
-func TestAVolunteersButtons(t *testing.T) {
-	mentor := ongoing(m.OfferMentor, 30, m.ContactLogged{On: date(9), How: m.ContactMessage})
-	moving, past := mentor, m.PairingRow{Kind: m.OfferTour, State: m.PairingAccepted, At: at(19, 6)}
-	moving.WantsToMove = date(20)
-	for label, c := range map[string]struct {
-		row  m.PairingRow
-		want m.Command
-	}{
-		"Accept":                {m.PairingRow{}, m.AcceptPairing{Pairing: id(1)}},
-		"Decline":               {m.PairingRow{}, m.AnswerPairing{Pairing: id(1)}},
-		"We messaged today":     {mentor, m.LogContact{Pairing: id(1), How: m.ContactMessage}},
-		"Request a room move":   {mentor, m.NoteWishToMove{Pairing: id(1)}},
-		"Withdraw move request": {moving, m.NoteWishToMove{Pairing: id(1), Settled: true}},
-		"Stop helping":          {mentor, m.StopHelping{Pairing: id(1)}},
-		"Mark as finished":      {mentor, m.FinishPairing{Pairing: id(1), To: m.PairingEnded, On: date(21)}},
-		"Record what happened":  {past, m.FinishPairing{Pairing: id(1), To: m.PairingDone, On: date(19)}},
-	} {
-		desk := pageWith(t, c.row)
-		if uitest.Press(t, desk, label); len(desk.Dialogs) > 0 {
-			submit(desk)
-		}
-		expect.Equal(t, desk.Done, []m.Command{c.want})
-	}
+func TestAVolunteerAnswersAndStops(t *testing.T) {
+	h := newHelper(t)
+	offer := h.offers(m.OfferMentor, 1)
+	declined := h.Ask(offer, h.Guest("Amara", 0))
+	h.presses("Decline")
+	accepted := h.Ask(offer, h.Guest("Bindu", 0))
+	h.presses("Accept")
+	expect.Equal(t, h.states(declined, accepted), "declined accepted")
+	h.presses("Stop helping")
+	expect.Equal(t, h.states(accepted), "ended")
 }
 
-func TestAnAttemptOnAnotherDayIsLogged(t *testing.T) {
-	desk := pageWith(t, ongoing(m.OfferBuddy, 30))
+func TestAMentorsButtons(t *testing.T) {
+	h := newHelper(t)
+	mentor := h.supports(m.OfferMentor)
+	h.wait(30)
+	h.Do(h.tomasz, m.LogContact{Pairing: mentor, On: h.Today() - 12, How: m.ContactMessage})
+	h.presses("We messaged today")
+	contact := pairing(h.Scheme, mentor).Contacts[1]
+	expect.Equal(t, contact, m.ContactLogged{Pairing: mentor, On: h.Today(), How: m.ContactMessage})
+	h.presses("Request a room move")
+	expect.Equal(t, pairing(h.Scheme, mentor).WantsToMove, h.Today())
+	h.presses("Withdraw move request")
+	expect.Equal(t, pairing(h.Scheme, mentor).WantsToMove, 0)
+	h.presses("Mark as finished")
+	expect.Equal(t, h.states(mentor), "ended")
+}
+
+func TestABuddyRecordsNoReplyInOneClickOrOnAnotherDay(t *testing.T) {
+	h := newHelper(t)
+	buddy := h.supports(m.OfferBuddy)
+	h.wait(30)
+	h.presses("I had no reply")
+	desk := h.mine()
 	uitest.Press(t, desk, "Record other contact")
 	input[*xwidget.RadioGroup](desk, 0).SetValue("I tried but got no reply")
 	input[*xwidget.DateField](desk, 0).SetText("31 2 2026")
 	expect.Equal(t, submit(desk), false)
-	input[*xwidget.DateField](desk, 0).SetValue(date(20).Time())
+	input[*xwidget.DateField](desk, 0).SetValue((h.Today() - 1).Time())
 	submit(desk)
-	expect.Equal(t, desk.Done, []m.Command{m.LogContact{Pairing: id(1), On: date(20), How: m.ContactMissed}})
+	expect.Equal(t, pairing(h.Scheme, buddy).Contacts, []m.ContactLogged{
+		{Pairing: buddy, On: h.Today(), How: m.ContactMissed}, {Pairing: buddy, On: h.Today() - 1, How: m.ContactMissed},
+	})
 }
 
-// car is a driver who has been asked to meet 3 people from one flight. Its commands are decided by the real rules.
+// car is Tomasz, who has been asked to meet 3 people from one flight.
 type car struct {
-	data
-	match.Source
-	world  *markettest.World
-	driver *markettest.Device
-	desk   *uitest.Desk
+	*helper
+	pairings []m.ID
 }
 
 func newCar(t *testing.T, seats int) *car {
-	w := markettest.NewWorld(t)
-	c := &car{world: w, driver: w.Join("Tomasz Nowak", "RA2", m.RoleVolunteer), desk: uitest.New(t)}
-	offer := c.driver.Offer(func(o *m.MakeOffer) { o.Facts.Capacity = seats })
-	c.own = []m.OfferRow{{Offer: offer}}
+	t.Helper()
+	c := &car{helper: newHelper(t)}
+	offer := c.offers(m.OfferPickup, seats)
 	for _, name := range []string{"Ada", "Bola", "Chi"} {
-		p := w.Pairing(w.Founder.Ask(offer, w.Founder.Arrival()))
-		c.pairings = append(c.pairings, m.PairingRow{
-			Pairing: p.ID, Offer: offer, Arrival: p.Facts.Arrival, Kind: m.OfferPickup, Guest: name, At: p.Facts.At,
-			Side: m.SideHost, MayAnswer: true, VolunteerID: c.driver.Person,
-		})
+		guest := c.Guest(name, 35)
+		c.ChangeGuest(guest, func(f *m.ArrivalFacts) { f.At -= f.At % 60 })
+		c.pairings = append(c.pairings, c.Ask(offer, guest))
 	}
-	c.open(c.driver, minePage)
 	return c
-}
-
-func (c *car) open(user *markettest.Device, r ui.Route) {
-	c.Source, c.desk.Person.Actor, c.desk.Time, c.desk.SayYes = user, user.View().Actor(), c.world.Now(), true
-	c.desk.Do = func(command m.Command) (m.Receipt, error) {
-		receipt, err := user.Try(command)
-		for i, p := range c.pairings {
-			c.pairings[i].State = c.world.Pairing(p.Pairing).State
-		}
-		return receipt, err
-	}
-	c.desk.Put(welcome.New(c.desk, c, r))
-}
-
-func (c *car) states() string {
-	return fmt.Sprint(c.pairings[0].State, c.pairings[1].State, c.pairings[2].State)
 }
 
 func TestOneCarIsAnsweredTogether(t *testing.T) {
 	c := newCar(t, 3)
-	uitest.Wants(t, c.desk.Page(), "1 request to answer", "Ada, Bola and Chi", "3 passengers in one car")
-	uitest.Press(t, c.desk, "Accept")
-	input[*xwidget.TextField](c.desk, 0).SetText("0770")
-	expect.Equal(t, submit(c.desk), false)
-	uitest.Wants(t, lastDialog(c.desk).Content, "Enter a whole phone number")
-	input[*xwidget.TextField](c.desk, 0).SetText("07700 900123")
-	expect.Equal(t, submit(c.desk), true)
-	expect.Equal(t, c.states(), "accepted accepted accepted")
-	uitest.Press(t, c.desk, "Add phone number")
-	expect.Equal(t, input[*xwidget.TextField](c.desk, 0).Text(), "07700 900123")
-	uitest.Press(t, c.desk, "Stop helping")
-	expect.Equal(t, c.states(), "withdrawn withdrawn withdrawn")
+	desk := c.mine()
+	uitest.Wants(t, desk.Page(), "1 request to answer", "Chi Example, Bola Example and Ada Example", "3 passengers in one car")
+	uitest.Press(t, desk, "Accept")
+	input[*xwidget.TextField](desk, 0).SetText("0770")
+	expect.Equal(t, submit(desk), false)
+	uitest.Wants(t, desk.LastDialog().Content, "Enter a whole phone number")
+	input[*xwidget.TextField](desk, 0).SetText("07700 900123")
+	expect.Equal(t, submit(desk), true)
+	expect.Equal(t, c.states(c.pairings...), "accepted accepted accepted")
+	uitest.Press(t, desk, "Change phone number")
+	expect.Equal(t, input[*xwidget.TextField](desk, 0).Text(), "07700 900123")
+	uitest.Press(t, desk, "Stop helping")
+	expect.Equal(t, c.states(c.pairings...), "withdrawn withdrawn withdrawn")
 }
 
 func TestACarTakesNoMoreThanItsSeats(t *testing.T) {
 	c := newCar(t, 2)
-	uitest.Press(t, c.desk, "Accept")
-	submit(c.desk)
-	expect.Contains(t, m.Sentence(c.desk.Failed[0]), "accepted the request for Ada and Bola, but not for Chi")
-	uitest.Press(t, c.desk, "Show separately")
-	uitest.Press(t, c.desk, "Stop helping")
-	expect.Equal(t, c.states(), "withdrawn accepted asked")
+	desk := c.mine()
+	uitest.Press(t, desk, "Accept")
+	submit(desk)
+	expect.Contains(t, m.Sentence(desk.Failed[0]), "accepted the request for Chi Example and Bola Example, but not for Ada Example")
+	uitest.Wants(t, desk.Page(), "Add phone number")
+	uitest.Press(t, desk, "Show separately")
+	uitest.Press(t, desk, "Stop helping")
+	expect.Equal(t, c.states(c.pairings...), "asked accepted withdrawn")
 }
 
 func TestALeadSetsAVolunteersLimitDaysAwayAndDetails(t *testing.T) {
 	c := newCar(t, 3)
-	desk, landing := c.desk, c.pairings[0].At.Date()
-	uitest.Press(t, desk, "Accept")
-	submit(desk)
-	theirPage := minePage.Set("volunteer", c.driver.Person.String())
-	c.open(c.world.Founder, theirPage)
+	c.presses("Accept")
+	theirPage, landing := minePage.SetID("volunteer", c.tomasz.Person), c.Today()+35
+	desk := open(c.Scheme, c.Founder, theirPage)
 	uitest.Unfold(desk.Page())
 	uitest.Press(t, desk, "Change limit")
 	input[*xwidget.NumberField](desk, 0).SetValue(2)
@@ -232,11 +255,11 @@ func TestALeadSetsAVolunteersLimitDaysAwayAndDetails(t *testing.T) {
 	input[*xwidget.Select](desk, 0).SetValue("nurse")
 	input[*xwidget.CheckBox](desk, 0).SetChecked(true)
 	submit(desk)
-	w, err := match.WorkloadOf(c.driver.View(), m.ID{})
+	w, err := match.Read(t.Context(), c.tomasz, match.WorkloadOf, m.ID{})
 	expect.NoError(t, err)
 	expect.Equal(t, w.VolunteerProfile, m.VolunteerProfile{Limit: 2, Away: []m.Range{{From: landing, To: landing + 1}}, Group: "nurse", FromAbroad: true})
 
-	c.open(c.world.Founder, theirPage)
+	desk = open(c.Scheme, c.Founder, theirPage)
 	uitest.Wants(t, desk.Page(), "You are acting on behalf of Tomasz Nowak", "3 people at a time, but their limit is 2", "Tomasz Nowak is away on")
 	uitest.Unfold(desk.Page())
 	uitest.Press(t, desk, "Remove")
@@ -244,133 +267,137 @@ func TestALeadSetsAVolunteersLimitDaysAwayAndDetails(t *testing.T) {
 }
 
 func TestATaskLeadsToItsPairing(t *testing.T) {
-	for pairing, want := range map[byte]string{2: "tour for Dhruv Nayar", 5: "Volunteer: Tomasz Nowak", 7: "Past Person", 99: "cannot find this request"} {
-		desk := uitest.New(t)
-		desk.Put(welcome.New(desk, busy(), ui.ToID(ui.PageWelcome, id(pairing))))
-		uitest.Wants(t, desk.Page(), want)
+	h := newHelper(t)
+	tour := h.Offer(h.Founder.Person, m.OfferTour)
+	past := h.askFor(tour, h.Guest("Priya", 0), 1)
+	h.Do(h.Founder, m.AcceptPairing{Pairing: past})
+	h.wait(2)
+	h.Do(h.Founder, m.FinishPairing{Pairing: past, To: m.PairingDone})
+	for id, want := range map[m.ID]string{
+		past:                                   "tour for Priya Example",
+		h.askFor(tour, h.Guest("Dhruv", 1), 9): "tour for Dhruv Example",
+		h.Ask(h.offers(m.OfferBuddy, 1), h.Guest("Leila", 9)): "Volunteer: Tomasz Nowak",
+		{99}: "cannot find this request",
+	} {
+		uitest.Wants(t, open(h.Scheme, h.Founder, ui.ToID(ui.PageWelcome, id)).Page(), want)
 	}
 }
 
 func TestALeadCorrectsAPickupThatWasTickedAsDone(t *testing.T) {
-	p := m.PairingRow{Pairing: id(1), Guest: "Amara Osei", Side: m.SideGuest, Kind: m.OfferPickup, State: m.PairingDone, At: at(19, 6)}
-	desk := uitest.New(t)
-	desk.SayYes = true
-	desk.Put(welcome.New(desk, &data{pairings: []m.PairingRow{p}}, ui.ToID(ui.PageWelcome, p.Pairing)))
+	h := newHelper(t)
+	pickup := h.Match(h.offers(m.OfferPickup, 1), h.Guest("Amara", 1))
+	h.wait(3)
+	h.presses("Record what happened")
+	expect.Equal(t, h.states(pickup), "done")
+	desk := open(h.Scheme, h.Founder, ui.ToID(ui.PageWelcome, pickup))
 	uitest.Press(t, desk, "It did not take place")
-	expect.Equal(t, desk.Done, []m.Command{m.FinishPairing{Pairing: id(1), To: m.PairingNotDone, On: date(19)}})
+	expect.Equal(t, desk.Done, []m.Command{m.FinishPairing{Pairing: pickup, To: m.PairingNotDone, On: h.Today() - 2}})
+	expect.Equal(t, pairing(h.Scheme, pickup).State, m.PairingNotDone)
 }
 
 func TestALeadActsOnARequest(t *testing.T) {
-	p := m.PairingRow{
-		Pairing: id(1), Guest: "Amara Osei", Side: m.SideGuest, Offer: id(9), Volunteer: "Mair Jones", VolunteerID: id(8),
-		MayAnswer: true, WithoutSettle: true,
-	}
-	desk, d := uitest.New(t), &data{own: []m.OfferRow{{Offer: id(9), Volunteer: "Mair Jones"}}, pairings: []m.PairingRow{p}}
-	desk.Put(welcome.New(desk, d, ui.ToID(ui.PageWelcome, p.Pairing).Set("view", "asked")))
+	s := smallscheme.New(t)
+	offer := s.Offer(s.Member("Mair Jones"), m.OfferBuddy)
+	first := s.Ask(offer, s.Guest("Amara", 20))
+	desk := open(s, s.Founder, ui.ToID(ui.PageWelcome, first).Set("view", "asked"))
+	uitest.Press(t, desk, "Act on their behalf")
+	uitest.Wants(t, open(s, s.Founder, desk.Routes[0]).Page(), "You are acting on behalf of Mair Jones")
 	uitest.Press(t, desk, "Withdraw request")
 	submit(desk)
-	uitest.Press(t, desk, "Act on their behalf")
-	desk.Put(welcome.New(desk, d, desk.Routes[0]))
-	uitest.Wants(t, desk.Page(), "You are acting on behalf of Mair Jones")
-	desk.Put(welcome.New(desk, d, ui.ToID(ui.PageWelcome, p.Pairing))) // as from a task on Home
-	uitest.Press(t, desk, "Accept")
-	expect.Equal(t, desk.Done, []m.Command{m.TakeBackPairing{Pairing: p.Pairing, Reason: m.ReasonPlansChanged}, m.AcceptPairing{Pairing: p.Pairing}})
-}
+	expect.Equal(t, pairing(s, first).State, m.PairingWithdrawn)
+	expect.Equal(t, pairing(s, first).Reason, m.ReasonPlansChanged)
 
-type withContact struct{ data }
-
-func (*withContact) Contact(_ context.Context, person m.ID) (m.ContactDetails, error) {
-	return m.ContactDetails{Person: person, PhoneIn: m.Ref{Device: m.DeviceID{1}}}, nil
+	second := s.Ask(offer, s.Guest("Bindu", 20))
+	uitest.Press(t, open(s, s.Founder, ui.ToID(ui.PageWelcome, second)), "Accept") // as from a task on Home
+	expect.Equal(t, pairing(s, second).State, m.PairingAccepted)
 }
 
 func TestAVolunteerEntersTheirEmailAddressAndStopsEmails(t *testing.T) {
-	desk := volunteer(t)
-	desk.Put(welcome.New(desk, &withContact{}, minePage))
+	s := smallscheme.New(t)
+	person := s.Member("Tomasz Nowak") // with a phone number, which is sealed before he has a computer
+	invitation, err := s.Founder.Invite(t.Context(), m.InvitePerson{Person: person})
+	expect.NoError(t, err)
+	s.Online = nil // so the founder never passes it on
+	tomasz := s.Add(sqlite.Join(t.Context(), t.TempDir(), invitation, s.Options()))
+	s.Send(s.Founder, tomasz)
+	desk := open(s, tomasz, minePage)
 	uitest.Press(t, desk, "Your contact details")
-	uitest.Wants(t, lastDialog(desk).Content, "cannot be shown on this computer")
+	uitest.Wants(t, desk.LastDialog().Content, "Leave the box empty if you do not want to change it")
 	input[*xwidget.TextField](desk, 0).SetText("tomasz@example.org")
 	input[*xwidget.CheckGroup](desk, 0).SetValues()
-	submit(desk)
-	saved := desk.Done[0].(m.SetContact)
-	expect.Equal(t, *saved.Email, "tomasz@example.org")
-	expect.Equal(t, saved.Mail, m.SwitchOff)
-	expect.Equal(t, saved.Phone, nil)
+	expect.Equal(t, submit(desk), true)
+	s.Send(tomasz, s.Founder)
+	saved, err := s.Founder.Contact(t.Context(), person)
+	expect.NoError(t, err)
+	expect.Equal(t, []string{saved.Email, saved.Phone}, []string{"tomasz@example.org", "07700 900111"})
+	expect.Equal(t, saved.MailOff, true)
 }
 
 func TestACardOnHomeKeepsTheWarningsOfTheTasksThatItCovers(t *testing.T) {
-	agreed := m.PairingRow{Pairing: id(1), Side: m.SideHost, Kind: m.OfferPickup, State: m.PairingAccepted, At: at(29, 6), Lands: at(30, 9)}
-	asked := m.PairingRow{Pairing: id(2), Side: m.SideHost, Kind: m.OfferPickup, At: at(28, 6)}
-	plan := today.Coming{Task: m.Task{Kind: "help_due", About: id(1)}, Changes: []string{"A different airport.", coming.AdviceForDriver(agreed.At)}}
-	page := &ownpage.Page{}
-	page.Agenda.Coming, page.Agenda.AskedAgain = []today.Coming{plan}, map[m.ID]string{id(2): "This is a new time."}
-	desk := volunteer(t)
-	add, err := welcome.Section(desk, &data{pairings: []m.PairingRow{agreed, asked}}).Read(t.Context(), desk.Me())
+	h := newHelper(t)
+	offer, amara, bindu := h.offers(m.OfferPickup, 1), h.Guest("Amara", 8), h.Guest("Bindu", 12)
+	agreed, replaced := h.Match(offer, amara), h.Match(offer, bindu)
+	h.ChangeGuest(amara, func(f *m.ArrivalFacts) { f.At, f.Airport = f.At+24*3600, "LGW" })
+	h.delay(bindu, 24*time.Hour)
+	asked := h.Do(h.Founder, m.AskVolunteer{Arrival: bindu, Instead: replaced}).Began[1]
+
+	agenda, err := h.tomasz.Agenda(t.Context(), today.Query{Summary: true, Every: true, Brief: true, Current: true, Limit: 20})
+	expect.NoError(t, err)
+	desk, page := h.Desk(h.tomasz), &ownpage.Page{Agenda: agenda}
+	add, err := welcome.Section(desk, h.tomasz.Store).Read(t.Context(), desk.Me())
 	expect.NoError(t, err)
 	add(page)
-	uitest.Wants(t, page.Tasks[0], "A different airport.", "Stop helping")
-	uitest.Lacks(t, page.Tasks[0], "”. The landing has changed") // a second time
-	uitest.Wants(t, page.Requests[0], "This is a new time.")
+	plan := agenda.Coming[0]
+	uitest.Wants(t, page.Tasks[0], append(plan.Changes, "Gatwick", "Stop helping")...)
+	expect.Equal(t, strings.Count(uitest.Painted(page.Tasks[0]), "The landing has changed"), 1, uitest.Said(page.Tasks[0]))
+	uitest.Wants(t, page.Requests[0], "This is a new time for the pickup that was agreed for 17 January 2027, 10:00.")
 	expect.Equal(t, page.Covers(plan.Task), true)
-	expect.Equal(t, page.Covers(m.Task{Kind: m.TaskAnswerPairing, About: id(2)}), true)
-	expect.Equal(t, page.Covers(m.Task{Kind: m.TaskSeePairing, About: id(1)}), false)
+	expect.Equal(t, page.Covers(m.Task{Kind: m.TaskAnswerPairing, About: asked}), true)
+	expect.Equal(t, page.Covers(m.Task{Kind: m.TaskSeePairing, About: agreed}), false)
 }
 
 func TestDaysAwayAreComparedWithTheNewLanding(t *testing.T) {
-	c := newCar(t, 3)
-	c.pairings[0].Lands = c.pairings[0].At + 48*3600
-	day := c.pairings[0].Lands.Date()
-	c.driver.Do(match.EditProfile{Person: c.driver.Person, Edit: func(p *m.VolunteerProfile) { p.Away = []m.Range{{From: day, To: day + 1}} }})
-	c.open(c.driver, minePage)
-	uitest.Wants(t, c.desk.Page(), "You are away on "+day.Long())
-}
-
-func TestABuddyRecordsNoReplyInOneClick(t *testing.T) {
-	desk := pageWith(t, ongoing(m.OfferBuddy, 30))
-	uitest.Press(t, desk, "I had no reply")
-	expect.Equal(t, desk.Done, []m.Command{m.LogContact{Pairing: id(1), How: m.ContactMissed}})
+	h := newHelper(t)
+	amara, day := h.Guest("Amara", 35), h.Today()+37
+	h.Ask(h.offers(m.OfferPickup, 1), amara)
+	h.delay(amara, 48*time.Hour)
+	h.Do(h.tomasz, match.EditProfile{Person: h.tomasz.Person, Edit: func(p *m.VolunteerProfile) { p.Away = []m.Range{{From: day, To: day + 1}} }})
+	uitest.Wants(t, h.mine().Page(), "You are away on 11 February 2027")
 }
 
 func TestAnOutingIsAnsweredAndFinishedOnce(t *testing.T) {
-	open := func(state m.PairingState, day int) *uitest.Desk {
-		desk, tour := volunteer(t), &data{}
-		for i, name := range []string{"Amara", "Bindu"} {
-			tour.pairings = append(tour.pairings, m.PairingRow{
-				Pairing: id(byte(i + 1)), Offer: id(9), Kind: m.OfferTour, State: state, At: at(day, 10), Side: m.SideHost, Guest: name,
-			})
-		}
-		desk.Put(welcome.New(desk, tour, minePage))
-		return desk
-	}
-	desk := open(m.PairingAsked, 28)
-	uitest.Press(t, desk, "Accept")
-	expect.Len(t, desk.Done, 2)
+	h := newHelper(t)
+	tour := h.offers(m.OfferTour, 2)
+	amara, bindu := h.askFor(tour, h.Guest("Amara", 1), 7), h.askFor(tour, h.Guest("Bindu", 1), 7)
+	h.presses("Accept")
+	expect.Equal(t, h.states(amara, bindu), "accepted accepted")
 
-	desk = open(m.PairingAccepted, 20)
-	for _, fold := range uitest.All[*xwidget.Details](desk.Page()) {
-		fold.SetOpen(true) // although nobody has any details
-	}
+	h.wait(8)
+	desk := h.mine()
+	uitest.Unfold(desk.Page()) // although nobody has any details
 	uitest.Press(t, desk, "Record what happened")
-	input[*xwidget.CheckGroup](desk, 0).SetValues(id(1).String())
+	input[*xwidget.CheckGroup](desk, 0).SetValues(amara.String())
 	submit(desk)
 	expect.Equal(t, desk.Done, []m.Command{m.Batch{Commands: []m.Command{
-		m.FinishPairing{Pairing: id(1), To: m.PairingDone, On: date(20)}, m.FinishPairing{Pairing: id(2), To: m.PairingNotDone, On: date(20)},
+		m.FinishPairing{Pairing: bindu, To: m.PairingNotDone, On: h.Today() - 1}, m.FinishPairing{Pairing: amara, To: m.PairingDone, On: h.Today() - 1},
 	}}})
+	expect.Equal(t, pairing(h.Scheme, bindu).State, m.PairingNotDone)
 }
 
 func TestDaysAwayBlockAHostsRoomUnlessSheClearsTheBox(t *testing.T) {
-	for _, blocks := range []bool{true, false} {
-		c := newCar(t, 1)
-		c.world.Founder.Do(m.ChangeRoles{Person: c.driver.Person, Org: "RA2", Roles: m.RoleHost | m.RoleVolunteer})
-		room, day := c.driver.Room(), c.world.Today()+60
-		c.open(c.driver, minePage)
-		uitest.Unfold(c.desk.Page())
-		uitest.Press(t, c.desk, "Add days away")
-		input[*xwidget.DateField](c.desk, 0).SetValue(day.Time())
+	s := smallscheme.New(t)
+	hana := s.Join("Hana Host", "RA2", m.RoleHost|m.RoleVolunteer)
+	room := s.Room(hana.Person)
+	for day, blocks := range map[m.Date]bool{s.Today() + 60: true, s.Today() + 70: false} {
+		desk := open(s, hana, minePage)
+		uitest.Unfold(desk.Page())
+		uitest.Press(t, desk, "Add days away")
+		input[*xwidget.DateField](desk, 0).SetValue(day.Time())
 		if !blocks {
-			input[*xwidget.CheckBox](c.desk, 0).Tapped(nil)
+			input[*xwidget.CheckBox](desk, 0).Tapped(nil)
 		}
-		submit(c.desk)
-		free := c.world.Room(room).FreeRanges(m.Range{From: day, To: day + 1})
-		expect.Equal(t, len(free) == 0, blocks)
+		expect.Equal(t, submit(desk), true)
+		isBlocked := slices.ContainsFunc(s.Listing(room).Busy, func(b m.Busy) bool { return b.From == day })
+		expect.Equal(t, isBlocked, blocks)
 	}
 }

@@ -4,204 +4,156 @@ import (
 	"context"
 	"slices"
 	"testing"
-	"time"
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/ui/welcome"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/internal/test/smallscheme"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/sqlite"
 )
 
-type data struct {
-	offers   []marketplace.OfferRow
-	own      []marketplace.OfferRow
-	pairings []marketplace.PairingRow
-	arrival  marketplace.ArrivalDetail
-	asked    []marketplace.OfferFilter
-	err      error
-}
-
-func (d *data) Offers(_ context.Context, f marketplace.OfferFilter) ([]marketplace.OfferRow, error) {
-	if f.Mine || !f.Volunteer.IsZero() {
-		return d.own, d.err
-	}
-	d.asked = append(d.asked, f)
-	return d.offers, d.err
-}
-
-func (d *data) Pairings(_ context.Context, f marketplace.PairingFilter) ([]marketplace.PairingRow, error) {
-	var out []marketplace.PairingRow
-	for _, p := range d.pairings {
-		if !f.Offer.IsZero() && p.Offer != f.Offer {
-			continue
-		}
-		if !f.Open || p.State == marketplace.PairingAsked || p.State == marketplace.PairingAccepted {
-			out = append(out, p)
-		}
-	}
-	return out, d.err
-}
-
-func (d *data) ArrivalDetail(context.Context, marketplace.ID) (marketplace.ArrivalDetail, error) {
-	return d.arrival, d.err
-}
-
-var id = func(b byte) marketplace.ID { return marketplace.ID{b} }
-
-func at(day, hour int) marketplace.Instant {
-	return marketplace.InstantOf(time.Date(2026, 11, day, hour, 30, 0, 0, time.UTC))
-}
-
-func date(day int) marketplace.Date { return marketplace.NewDate(2026, 11, day) }
-
-// busy is a volunteer's week: two questions, a pickup that is past, a buddy who is due, and three offers; and for the
-// lead in the same person two that others were asked.
-func busy() *data {
-	host, guest := marketplace.SideHost, marketplace.SideGuest
-	return &data{
-		pairings: []marketplace.PairingRow{
-			{Pairing: id(1), Offer: id(11), Kind: marketplace.OfferPickup, Guest: "Amara Osei", Flight: "BA 75", State: marketplace.PairingAsked, At: at(29, 6), Deadline: at(24, 9), Side: host},
-			{Pairing: id(2), Offer: id(12), Kind: marketplace.OfferTour, Guest: "Dhruv Nayar", State: marketplace.PairingAsked, At: at(28, 10), Deadline: at(22, 18), Side: host},
-			{Pairing: id(3), Offer: id(11), Kind: marketplace.OfferPickup, Guest: "Ikhidie Olaoluwa", Flight: "QR 9", State: marketplace.PairingAccepted, At: at(19, 6), Side: host},
-			{
-				Pairing: id(4), Offer: id(13), Kind: marketplace.OfferBuddy, Guest: "Chizoba Wilcox", State: marketplace.PairingAccepted, Side: host,
-				Contacts: []marketplace.ContactLogged{{On: date(6)}, {On: date(13), How: marketplace.ContactCall}, {On: date(20), How: marketplace.ContactMissed}},
-			},
-			{Pairing: id(5), Offer: id(14), Kind: marketplace.OfferBuddy, Guest: "Leila Haddad", Volunteer: "Tomasz Nowak", State: marketplace.PairingAsked, Deadline: at(23, 9), Side: guest},
-			{Pairing: id(6), Offer: id(15), Kind: marketplace.OfferBank, Guest: "Leila Haddad", Volunteer: "Ann Clarke", State: marketplace.PairingAccepted, At: at(27, 11), Side: guest},
-			{Pairing: id(7), Offer: id(11), Kind: marketplace.OfferPickup, Guest: "Past Person", State: marketplace.PairingDone, At: at(2, 6), Side: host},
-		},
-		own: []marketplace.OfferRow{
-			{Offer: id(11), Title: "A lift from Heathrow or Gatwick", State: marketplace.OfferOpen, Taken: 1, Mine: true, Facts: marketplace.OfferFacts{Kind: marketplace.OfferPickup, Airports: []string{"LHR", "LGW"}, Days: 0x60, Capacity: 2}},
-			{Offer: id(13), Title: "Buddy", State: marketplace.OfferFull, Taken: 1, Mine: true, Facts: marketplace.OfferFacts{Kind: marketplace.OfferBuddy, Capacity: 1, Outcodes: []string{"GU1", "GU2"}}},
-			{Offer: id(12), Title: "A walk round Guildford", State: marketplace.OfferLapsed, Mine: true, Facts: marketplace.OfferFacts{Kind: marketplace.OfferTour, Days: 0x5, Capacity: 1, Until: marketplace.NewDate(2027, 3, 31)}},
-		},
-		offers: []marketplace.OfferRow{
-			{Offer: id(21), Title: "A lift from Heathrow", Volunteer: "Tomasz Nowak", OrgName: "Royal Surrey NHS Foundation Trust", Facts: marketplace.OfferFacts{Kind: marketplace.OfferPickup, Languages: []string{"en", "pl"}, Airports: []string{"LHR"}, Capacity: 2, Until: marketplace.NewDate(2027, 3, 31)}, Taken: 1},
-			{Offer: id(22), Title: "Airport pickup", Volunteer: "Ann Clarke", OrgName: "Ashford and St Peter’s Hospitals NHS Foundation Trust", Facts: marketplace.OfferFacts{Kind: marketplace.OfferPickup, Languages: []string{"en"}, Days: 0x60, Capacity: 1}},
-			{Offer: id(23), Title: "Airport pickup", Volunteer: "Joy Mensah", OrgName: "Surrey and Sussex Healthcare NHS Trust", State: marketplace.OfferFull, Facts: marketplace.OfferFacts{Kind: marketplace.OfferPickup, Capacity: 1}, Taken: 1},
-		},
-		arrival: marketplace.ArrivalDetail{
-			ArrivalRow: marketplace.ArrivalRow{Arrival: id(31), Name: "Amara Osei", At: at(29, 6), Airport: "LHR"}, Languages: []string{"ml", "en"},
-			Pairings: []marketplace.PairingRow{{Kind: marketplace.OfferBuddy, Volunteer: "Grace Hill", State: marketplace.PairingAccepted}},
-		},
-	}
-}
-
-func volunteer(t *testing.T) *uitest.Desk {
-	desk := uitest.New(t)
-	desk.Person.Roles = marketplace.RoleVolunteer
-	return desk
-}
-
 func TestOffersArePausedOpenedAndConfirmed(t *testing.T) {
-	desk := volunteer(t)
-	desk.Put(welcome.New(desk, busy(), ui.To(ui.PageWelcome)))
+	h := newHelper(t)
+	offer := h.offers(m.OfferTour, 1)
+	state := func() m.OfferState {
+		detail, err := h.Founder.OfferDetail(t.Context(), offer)
+		expect.NoError(t, err)
+		return detail.State
+	}
+	desk := h.mine()
 	uitest.Press(t, desk, "Pause offer")
+	expect.Equal(t, state(), m.OfferPaused)
 	desk.Undos[0]()
+	expect.Equal(t, state(), m.OfferOpen)
+
+	h.wait(91)
+	expect.Equal(t, state(), m.OfferLapsed)
+	desk = h.mine()
 	uitest.Press(t, desk, "Confirm offer")
+	expect.Equal(t, state(), m.OfferOpen)
 	uitest.Press(t, desk, "View offer")
 	uitest.Press(t, desk, "Offer help")
-	want := []marketplace.Command{
-		marketplace.MoveOffer{Offer: id(11), To: marketplace.OfferPaused},
-		marketplace.MoveOffer{Offer: id(11), To: marketplace.OfferOpen},
-		marketplace.MoveOffer{Offer: id(12), To: marketplace.OfferOpen},
+	expect.Equal(t, desk.Routes, []ui.Route{ui.ToID(ui.PageOffer, offer), ui.To(ui.PageOffer)})
+}
+
+// volunteersListed returns the names in the list of offers, in alphabetical order.
+func volunteersListed(desk *uitest.Desk) (names []string) {
+	for i := range grid(desk).Len() {
+		names = append(names, grid(desk).Cells(i)[1].Text)
 	}
-	expect.Equal(t, desk.Done, want)
-	if want := []ui.Route{ui.ToID(ui.PageOffer, id(11)), ui.To(ui.PageOffer)}; !slices.Equal(desk.Routes, want) {
-		t.Fatalf("went to %v", desk.Routes)
-	}
+	slices.Sort(names)
+	return names
 }
 
 func TestALeadLooksForAWelcomeForAnArrival(t *testing.T) {
-	desk, d := uitest.New(t), busy()
-	uitest.Shot(t, desk, "welcome-find", welcome.New(desk, d, ui.To(ui.PageWelcome).Set("arrival", id(31).String())))
-	last := d.asked[len(d.asked)-1]
-	expect.NotEqual(t, last.Kind, nil)
-	expect.Equal(t, *last.Kind, marketplace.OfferPickup)
-	expect.Equal(t, last.On, date(29))
-	expect.Equal(t, last.Airport, "LHR")
-	expect.Equal(t, last.OpenOnly, true)
-	uitest.Wants(t, desk.Page(), "Offers of help for Amara Osei", "Lands 29 November 2026, 06:30 LHR · 3 offers found", "Airport pickup: no volunteer yet", "Buddy: accepted, Grace Hill")
-	grid := uitest.Find(desk.Window().Content(), func(*xwidget.Grid) bool { return true })
-	cells := grid.Cells(0)
+	s := smallscheme.New(t)
+	amara := s.Guest("Amara", 10)
+	lift := s.Offer(s.Member("Tomasz Nowak"), m.OfferPickup, func(c *m.MakeOffer) {
+		c.Title, c.Facts.Airports, c.Facts.Capacity = "A lift from Heathrow", []string{"LHR"}, 2
+	})
+	s.Match(lift, s.Guest("Bola", 12))
+	s.Offer(s.Member("Gita Gatwick"), m.OfferPickup, func(c *m.MakeOffer) { c.Facts.Airports = []string{"LGW"} })
+	s.Offer(s.Member("Wendy Weekends"), m.OfferPickup, func(c *m.MakeOffer) { c.Facts.Days = 0x60 })
+	s.Do(s.Founder, m.MoveOffer{Offer: s.Offer(s.Member("Paul Paused"), m.OfferPickup), To: m.OfferPaused})
+	s.Match(s.Offer(s.Member("Grace Hill"), m.OfferBuddy, func(c *m.MakeOffer) { c.Facts.Capacity = 2 }), amara)
+
+	desk := open(s, s.Founder, ui.To(ui.PageWelcome).SetID("arrival", amara))
+	uitest.Picture(t, desk, "welcome-find")
+	uitest.Wants(t, desk.Page(), "Offers of help for Amara Example", "Lands 15 January 2027, 10:00 LHR · 1 offer found",
+		"Airport pickup: no volunteer yet", "Buddy: accepted, Grace Hill")
+	cells := grid(desk).Cells(0)
 	expect.Equal(t, cells[0].Secondary, "A lift from Heathrow")
 	expect.Equal(t, cells[3].Text, "LHR")
 	expect.Equal(t, cells[5].Text, "2") // a pickup on another day takes no seat
-	grid.OnActivated(1)
-	if want := []ui.Route{ui.ToID(ui.PageOffer, id(22)).Set("arrival", id(31).String())}; !slices.Equal(desk.Routes, want) {
-		t.Fatalf("went to %v", desk.Routes)
-	}
+	grid(desk).OnActivated(0)
+	expect.Equal(t, desk.Routes, []ui.Route{ui.ToID(ui.PageOffer, lift).SetID("arrival", amara)})
 }
 
 func TestChoicesGoIntoTheQuestionAndTheRoute(t *testing.T) {
-	desk, d := uitest.New(t), busy()
-	r := ui.To(ui.PageWelcome).Set("kind", "buddy").Set("language", "pl").Set("on", "2026-12-07").Set("near", "GU2")
-	s := welcome.New(desk, d, r)
-	uitest.Shot(t, desk, "welcome-offers", s)
-	last := d.asked[len(d.asked)-1]
-	expect.Equal(t, *last.Kind, marketplace.OfferBuddy)
-	expect.Equal(t, last.Language, "pl")
-	expect.Equal(t, last.Outcode, "GU2")
-	expect.Equal(t, last.On, marketplace.NewDate(2026, 12, 7))
-	uitest.Press(t, desk, "More filters")
-	full := uitest.Find(desk.Window().Content(), func(c *xwidget.Chip) bool { return c.Text == "Include full offers" })
-	full.Tapped(nil)
-	last = d.asked[len(d.asked)-1]
-	expect.Equal(t, last.OpenOnly, false)
-	expect.Equal(t, *last.Kind, marketplace.OfferBuddy)
-	if noted := desk.Noted[len(desk.Noted)-1]; noted.Get("full") != "yes" || noted.Get("on") != "2026-12-07" {
-		t.Fatalf("noted %v", noted)
+	s := smallscheme.New(t)
+	buddy := func(name string, differs func(*m.OfferFacts)) m.ID {
+		return s.Offer(s.Member(name), m.OfferBuddy, func(c *m.MakeOffer) {
+			c.Facts.Languages, c.Facts.Outcodes = []string{"pl"}, []string{"GU2"}
+			differs(&c.Facts)
+		})
 	}
+	buddy("Ann Fits", func(*m.OfferFacts) {})
+	s.Match(buddy("Fay Full", func(*m.OfferFacts) {}), s.Guest("Ada", 0))
+	buddy("Mo Mentor", func(f *m.OfferFacts) { f.Kind = m.OfferMentor })
+	buddy("Fran French", func(f *m.OfferFacts) { f.Languages = []string{"fr"} })
+	buddy("Reg Redhill", func(f *m.OfferFacts) { f.Outcodes = []string{"RH1"} })
+	buddy("Len Later", func(f *m.OfferFacts) { f.From = s.Today() + 60 })
+
+	desk := open(s, s.Founder, ui.To(ui.PageWelcome).Set("kind", "buddy").Set("language", "pl").Set("on", "2027-01-11").Set("near", "GU2"))
+	uitest.Picture(t, desk, "welcome-offers")
+	expect.Equal(t, volunteersListed(desk), []string{"Ann Fits"})
+	uitest.Press(t, desk, "More filters")
+	uitest.Find(desk.Page(), func(c *xwidget.Chip) bool { return c.Text == "Include full offers" }).Tapped(nil)
+	expect.Equal(t, volunteersListed(desk), []string{"Ann Fits", "Fay Full"})
+	noted := desk.Noted[len(desk.Noted)-1]
+	expect.Equal(t, []string{noted.Get("full"), noted.Get("on")}, []string{"yes", "2027-01-11"})
 }
 
 func TestNobodyMatchesAndNobodyOffersYet(t *testing.T) {
-	desk, d := uitest.New(t), &data{}
-	desk.Put(welcome.New(desk, d, ui.To(ui.PageWelcome).Set("kind", "coach")))
+	s := smallscheme.New(t)
+	desk := open(s, s.Founder, ui.To(ui.PageWelcome).Set("kind", "coach"))
 	uitest.Wants(t, desk.Page(), "No volunteers found", "No offers found")
 	uitest.Press(t, desk, "Show available offers")
 	uitest.Wants(t, desk.Page(), "No volunteers are available")
 }
 
+// damaged cannot list offers while it has an error.
+type damaged struct {
+	*sqlite.Store
+	err error
+}
+
+func (d *damaged) Offers(ctx context.Context, f m.OfferFilter) ([]m.OfferRow, error) {
+	if d.err != nil {
+		return nil, d.err
+	}
+	return d.Store.Offers(ctx, f)
+}
+
 func TestAFailureIsASentenceWithAWayOn(t *testing.T) {
-	for name, view := range map[string]string{"of a volunteer": "mine", "of a lead": "offers"} {
-		t.Run(name, func(t *testing.T) {
-			desk, d := uitest.New(t), busy()
-			d.err = marketplace.Errorf(marketplace.Damaged, "The database is damaged.")
-			desk.Put(welcome.New(desk, d, ui.To(ui.PageWelcome).Set("view", view)))
-			if b := uitest.Find(desk.Window().Content(), func(b *xwidget.Banner) bool { return b.Message == "The database is damaged." }); b == nil {
-				t.Fatal("it does not say what is wrong")
-			}
-			d.err = nil
-			uitest.Press(t, desk, "Try again")
-			if b := uitest.Find(desk.Window().Content(), func(b *xwidget.Banner) bool { return true }); b != nil {
-				t.Fatal("trying again did not help")
-			}
-		})
+	s := smallscheme.New(t)
+	s.Offer(s.Founder.Person, m.OfferBuddy, func(c *m.MakeOffer) { c.Title = "Coffee on Fridays" })
+	for _, view := range []string{"mine", "offers"} {
+		desk, store := s.Desk(s.Founder), &damaged{s.Founder.Store, m.Errorf(m.Damaged, "The database is damaged.")}
+		desk.Put(welcome.New(desk, store, ui.To(ui.PageWelcome).Set("view", view)))
+		uitest.Wants(t, desk.Page(), "The database is damaged.")
+		store.err = nil
+		uitest.Press(t, desk, "Try again")
+		uitest.Lacks(t, desk.Page(), "The database is damaged.")
+		uitest.Wants(t, desk.Page(), "Coffee on Fridays")
 	}
 }
 
 func TestReloadKeepsTheViewAndTheChoices(t *testing.T) {
-	desk, d := uitest.New(t), busy()
-	s := welcome.New(desk, d, ui.To(ui.PageWelcome))
-	desk.Put(s)
-	near := uitest.Find(desk.Window().Content(), func(f *xwidget.TextField) bool { return f.Prefix == "Postcode area" })
+	s := smallscheme.New(t)
+	for name, area := range map[string]string{"Ann Clarke": "GU1", "Reg Redhill": "RH1"} {
+		s.Offer(s.Member(name), m.OfferBuddy, func(c *m.MakeOffer) { c.Facts.Outcodes = []string{area} })
+	}
+	desk := s.Desk(s.Founder)
+	screen := welcome.New(desk, s.Founder.Store, ui.To(ui.PageWelcome))
+	desk.Put(screen)
+	near := uitest.Find(desk.Page(), func(f *xwidget.TextField) bool { return f.Prefix == "Postcode area" })
 	near.SetText("GU1")
 	near.OnChanged("GU1")
-	s.(ui.Reloader).Reload(marketplace.Change{})
-	if near.Text() != "GU1" || d.asked[len(d.asked)-1].Outcode != "GU1" {
-		t.Fatal("what was typed is gone")
-	}
+	screen.(ui.Reloader).Reload(m.Change{})
+	expect.Equal(t, near.Text(), "GU1")
+	expect.Equal(t, volunteersListed(desk), []string{"Ann Clarke"})
 }
 
 func TestWithoutAVolunteerThePickupIsArranged(t *testing.T) {
-	desk, d := uitest.New(t), busy()
-	d.offers = nil
-	desk.Put(welcome.New(desk, d, ui.To(ui.PageWelcome).Set("arrival", id(31).String())))
+	s := smallscheme.New(t)
+	amara := s.Guest("Amara", 10)
+	desk := open(s, s.Founder, ui.To(ui.PageWelcome).SetID("arrival", amara))
 	uitest.Press(t, desk, "Mark as arranged")
-	uitest.All[*xwidget.RadioGroup](desk.Dialogs[0].Content)[0].SetValue("nobody")
-	desk.Dialogs[0].Verbs[1].Do()
-	expect.Equal[any](t, desk.Done[0].(marketplace.Batch).Commands[0], marketplace.Arrange{Arrival: id(31), Gap: marketplace.GapPickup})
+	input[*xwidget.RadioGroup](desk, 0).SetValue("nobody")
+	submit(desk)
+	expect.Equal(t, s.Arrival(amara).PickupArranged, true)
 }

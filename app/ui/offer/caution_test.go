@@ -4,31 +4,22 @@ import (
 	"testing"
 
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/offer"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/markettest"
-	"settle.example/settle/marketplace/match"
 )
 
 func TestADirectRequestWarnsOfAManagerAndStopsAtTheFourth(t *testing.T) {
-	world, d := markettest.NewWorld(t), lift()
-	lead := world.Founder
-	d.offer.Facts = marketplace.OfferFacts{Kind: marketplace.OfferBuddy, Capacity: 9}
-	d.offer.Offer = world.Join("Joan Mensah", "RA2", marketplace.RoleVolunteer).Do(marketplace.MakeOffer{Facts: d.offer.Facts}).Began[0]
-	anu := lead.Arrival()
-	d.offer.Mine, d.arrivals = false, []marketplace.ArrivalRow{{Arrival: anu, Name: "Anu"}}
-	desk := uitest.New(t)
-	desk.Put(offer.New(desk, struct {
-		*data
-		match.Source
-	}{d, lead}, ui.ToID(ui.PageOffer, d.offer.Offer).Set("arrival", anu.String())))
+	s := smallscheme.New(t)
+	buddy := s.Offer(s.Member("Joan Mensah"), marketplace.OfferBuddy, func(c *marketplace.MakeOffer) { c.Facts.Capacity = 9 })
+	anu := s.Guest("Anu", 35)
+	desk, _ := open(s, s.Founder, ui.ToID(ui.PageOffer, buddy).SetID("arrival", anu))
 	uitest.Find(desk.Page(), func(b *xwidget.Button) bool { return b.Kind == xwidget.Primary }).OnTapped()
 	dialog := desk.Dialogs[0]
 
-	lead.Do(marketplace.NameTeam{Arrival: anu, Role: marketplace.TeamManager, Name: "Joan Mensah"})
+	s.Do(s.Founder, marketplace.NameTeam{Arrival: anu, Role: marketplace.TeamManager, Name: "Joan Mensah"})
 	dialog.Verbs[0].Do()
 	uitest.Wants(t, dialog.Content, "may be this person’s manager")
 	expect.Len(t, desk.Done, 0)
@@ -36,11 +27,12 @@ func TestADirectRequestWarnsOfAManagerAndStopsAtTheFourth(t *testing.T) {
 	dialog.Verbs[0].Do() // a second press
 	expect.Len(t, desk.Done, 1)
 
-	for range 3 {
-		lead.Ask(d.offer.Offer, lead.Arrival())
-	}
-	dialog.Verbs[0].Do()
-	dialog.Verbs[0].Do()
-	uitest.Wants(t, dialog.Content, "asked 3 times", "You cannot ask")
-	expect.Len(t, desk.Done, 1)
+	s.Ask(buddy, s.Guest("Bola", 35))
+	s.Ask(buddy, s.Guest("Chi", 35))
+	desk, _ = open(s, s.Founder, ui.ToID(ui.PageOffer, buddy).SetID("arrival", s.Guest("Dara", 35)))
+	uitest.Press(t, desk, "Request help for Dara Example")
+	uitest.Answer(t, desk, "Send request")
+	uitest.Answer(t, desk, "Send request")
+	uitest.Wants(t, desk.LastDialog().Content, "asked 3 times", "You cannot ask")
+	expect.Len(t, desk.Done, 0)
 }

@@ -1,7 +1,6 @@
 package offer_test
 
 import (
-	"context"
 	"testing"
 
 	"settle.example/settle/app/ui"
@@ -12,42 +11,29 @@ import (
 	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/internal/test/storetest"
 	m "settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/match"
 )
 
-type members struct {
-	data
-	*markettest.Device
-}
-
-func (d *members) Members(context.Context) (rows []m.MemberRow, _ error) {
-	for _, p := range d.View().System().Persons {
-		rows = append(rows, m.MemberRow{Person: *p})
-	}
-	return rows, nil
-}
-
 func TestALeadOffersForAMemberWithoutSettle(t *testing.T) {
-	w, desk := markettest.NewWorld(t), uitest.New(t)
-	lead := w.Join("Megan Price", "RXX", m.RoleLead)
-	w.Join("Tomasz Nowak", "RXX", m.RoleVolunteer)
-	w.Founder.Do(m.InvitePerson{Name: "Joy Mensah", Org: "RA2", Roles: m.RoleVolunteer, Key: [32]byte{1}})
-	mair := w.Founder.Do(m.InvitePerson{Name: "Mair Jones", Org: "RXX", Roles: m.RoleVolunteer, Key: [32]byte{2}}).Refs[0]
-	desk.Do = lead.Try
-	desk.Put(offer.New(desk, &members{Device: lead}, ui.To(ui.PageOffer)))
+	s := smallscheme.New(t)
+	lead := s.Join("Megan Price", "RXX", m.RoleLead)
+	s.Join("Tomasz Nowak", "RXX", m.RoleVolunteer)
+	s.Member("Joy Mensah") // at another trust
+	mair := m.PersonOf(s.Do(s.Founder, m.ImportPerson{Name: "Mair Jones", Org: "RXX", Roles: m.RoleVolunteer}).Refs[0])
+	desk, _ := open(s, lead, ui.To(ui.PageOffer))
 	who := field[*xwidget.Select](t, desk.Page(), "Who is offering")
 	expect.Len(t, who.Options, 3)
 	who.OnChanged(who.Options[2])
 	uitest.Lacks(t, desk.Page(), "I also moved to the UK from overseas")
 	tick(t, desk, "Exam practice")
 	uitest.Press(t, desk, "Save offer")
-	made := w.Offer(w.OfferIDs()[0]).Facts
-	expect.Equal(t, w.System().Persons[made.Volunteer].Name, mair)
+	made := offersOn(t, lead)[0].Facts
+	expect.Equal(t, made.Volunteer, mair)
 	expect.Equal(t, made.Kind, m.OfferExam)
 }
 
 func TestTheFormHasEveryKindButWorship(t *testing.T) {
-	desk := volunteerForm(t)
+	desk, _, _ := volunteerForm(t)
 	tick(t, desk, "First-week errands")
 	for _, kind := range m.OfferKinds() {
 		found := uitest.Find(desk.Page(), func(c *xwidget.CheckBox) bool { return c.Label == kind.Label() })
@@ -58,48 +44,38 @@ func TestTheFormHasEveryKindButWorship(t *testing.T) {
 	uitest.Lacks(t, desk.Page(), "Who is offering")
 }
 
-func volunteerForm(t *testing.T) *uitest.Desk {
-	return formOf(t, markettest.NewWorld(t).Join("Anju Thomas", "RA2", m.RoleVolunteer))
-}
-
-func formOf(t *testing.T, volunteer *markettest.Device) *uitest.Desk {
-	desk := uitest.New(t)
-	desk.Person.Roles, desk.Person.Person, desk.Do = m.RoleVolunteer, volunteer.Person, volunteer.Try
-	desk.Put(offer.New(desk, &members{Device: volunteer}, ui.To(ui.PageOffer)))
-	return desk
-}
-
 func TestABuddyGivesTheirBackgroundAndWholePostcodes(t *testing.T) {
-	w := markettest.NewWorld(t)
-	anju := w.Join("Anju Thomas", "RA2", m.RoleVolunteer)
-	anju.Do(m.DescribeVolunteer{Profile: m.VolunteerProfile{Limit: 2}})
-	desk := formOf(t, anju)
+	s := smallscheme.New(t)
+	anju := s.Join("Anju Thomas", "RA2", m.RoleVolunteer)
+	s.Do(anju, m.DescribeVolunteer{Profile: m.VolunteerProfile{Limit: 2}})
+	desk, _ := open(s, anju, ui.To(ui.PageOffer))
 	tick(t, desk, "Buddy")
 	uitest.Lacks(t, desk.Page(), "A lift from")
 	field[*xwidget.TextField](t, uitest.Unfold(desk.Page()), "Postcode areas").SetText("gu2 7xx, GU12AB GU2 W1A 1AA E1")
 	field[*xwidget.CheckBox](t, desk.Page(), "Background").SetChecked(true)
 	uitest.Press(t, desk, "Save offer")
-	expect.Equal(t, w.Offer(w.OfferIDs()[0]).Facts.Outcodes, []string{"GU2", "GU1", "W1A", "E1"})
-	saved, err := m.VolunteerOf(anju.View(), anju.Person)
-	expect.Equal(t, err, nil)
+	expect.Equal(t, offersOn(t, anju)[0].Facts.Outcodes, []string{"GU2", "GU1", "W1A", "E1"})
+	saved, err := match.Read(t.Context(), anju, match.WorkloadOf, anju.Person)
+	expect.NoError(t, err)
 	expect.Equal(t, saved.VolunteerProfile, m.VolunteerProfile{Limit: 2, FromAbroad: true})
-	expect.Equal(t, field[*xwidget.CheckBox](t, uitest.Unfold(formOf(t, anju).Page()), "Background").Checked, true)
+	desk, _ = open(s, anju, ui.To(ui.PageOffer))
+	expect.Equal(t, field[*xwidget.CheckBox](t, uitest.Unfold(desk.Page()), "Background").Checked, true)
 }
 
 func TestALeadGoesFromAnOfferToItsVolunteer(t *testing.T) {
-	desk := uitest.New(t)
-	desk.Put(offer.New(desk, lift(), ui.ToID(ui.PageOffer, id(11))))
+	l := newLift(t)
+	desk, _ := l.show(l.Founder)
 	uitest.Press(t, desk, "Act on their behalf")
-	expect.Equal(t, desk.Routes[0].GetID("volunteer"), id(9))
+	expect.Equal(t, desk.Routes[0].GetID("volunteer"), l.tomasz.Person)
 }
 
 func TestOneBoxOffersEveryErrand(t *testing.T) {
-	desk := volunteerForm(t)
+	desk, _, anju := volunteerForm(t)
 	uitest.Lacks(t, desk.Page(), "Bank account")
 	tick(t, desk, "First-week errands")
 	uitest.Wants(t, desk.Page(), "Bank account")
 	uitest.Press(t, desk, "Save offer")
-	expect.Len(t, desk.Done[0].(m.Batch).Commands, 6)
+	expect.Len(t, offersOn(t, anju), 6)
 }
 
 func TestANewVolunteerIsAddedWithTheirOfferOrWaitsForACoordinator(t *testing.T) {

@@ -1,32 +1,23 @@
 package bookcall_test
 
 import (
-	"context"
 	"fmt"
 	"testing"
 
 	"settle.example/settle/app/internal/bookcall"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/internal/test/storetest"
 	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
 )
-
-// traceable lists every guest as someone who could be traced.
-type traceable struct{ *storetest.Computer }
-
-func (s traceable) Arrivals(ctx context.Context, f m.ArrivalFilter) ([]m.ArrivalRow, error) {
-	rows, err := s.Computer.Arrivals(ctx, f)
-	for i := range rows {
-		rows[i].Traceable = true
-	}
-	return rows, err
-}
 
 func TestAnOrdinaryCallSavesNoRefusalOrMissedCallThatCouldBeTraced(t *testing.T) {
 	for _, label := range []string{bookcall.SaidNo, bookcall.NoAnswer} {
 		o := newOffice(t)
-		bookcall.Open(o.desk, traceable{o.helen}, o.room, listing.Stay{Dates: o.stay.Dates}, nil)
+		stopped := o.Invite(o.helen, m.InvitePerson{Name: "Sam Stone", Org: "RA2", Roles: m.RoleVolunteer})
+		o.Do(o.helen, m.NameTeam{Arrival: o.stay.Arrival, Role: m.TeamPastoral, Person: stopped.Person})
+		o.Do(o.helen, safety.StopPlacements{Subject: stopped.Person}) // his computer still gets every entry
+		bookcall.Open(o.desk, o.helen.Store, o.room, listing.Stay{Dates: o.stay.Dates}, nil)
 		o.press(label)
 		expect.Len(t, o.desk.Done, 0)
 		expect.Contains(t, fmt.Sprint(o.desk.Toasts), "Nothing from this call has been saved")

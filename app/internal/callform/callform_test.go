@@ -83,8 +83,10 @@ func (s *stay) book(host *storetest.Computer, request m.RequestBooking) m.ID {
 }
 
 func (s *stay) open(as *storetest.Computer, step string) fyne.CanvasObject {
+	me, err := as.Me(s.T.Context())
+	expect.NoError(s.T, err)
 	s.desk = uitest.New(s.T)
-	s.desk.Time = s.Now
+	s.desk.Person, s.desk.Time = me, s.Now
 	s.desk.Do = func(c m.Command) (m.Receipt, error) { return as.Do(s.T.Context(), c) }
 	callform.Open(s.desk, as, s.ada, step)
 	expect.Len(s.T, s.desk.Failed, 0)

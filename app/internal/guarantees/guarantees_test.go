@@ -1,47 +1,33 @@
 package guarantees_test
 
 import (
-	"context"
 	"testing"
 
 	"settle.example/settle/app/internal/guarantees"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/smallscheme"
+	"settle.example/settle/internal/test/storetest"
 	m "settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/markettest"
 )
 
-type source struct {
-	*markettest.Device
-	rows []m.ArrivalRow
-}
-
-func (s source) Arrivals(context.Context, m.ArrivalFilter) ([]m.ArrivalRow, error) {
-	return s.rows, nil
-}
-
-func (s source) WithView(_ context.Context, read func(m.View) error) error { return read(s.View()) }
-
 func TestOnlyTheTrustsInvolvedListAGuarantee(t *testing.T) {
-	w := markettest.NewWorld(t)
-	lead := w.Join("Ruth", "RXX", m.RoleLead)
-	var rows []m.ArrivalRow
+	s := smallscheme.New(t)
+	lead := s.Join("Ruth", "RXX", m.RoleLead)
 	for _, home := range []m.NextHome{
 		{Guarantor: m.GuarantorAgreed, Org: "RTP"},
 		{Guarantor: m.GuarantorAsked, Org: "RXX"},
 		{Guarantor: m.GuarantorRefused, Org: "RXX"},
 		{Guarantor: m.GuarantorAgreed}, // a relative
 	} {
-		id := lead.Arrival()
-		lead.Do(m.PlanNextHome{Arrival: id, Home: home})
-		rows = append(rows, m.ArrivalRow{Arrival: id})
+		s.Do(lead, m.PlanNextHome{Arrival: s.As(lead).Guest("Ada", 35), Home: home})
 	}
-	for reader, want := range map[*markettest.Device]int{
-		lead: 2, w.Founder: 2,
-		w.Join("Tom", "RTP", m.RoleLead): 1,
-		w.Join("Una", "RA2", m.RoleLead): 0,
-		w.Join("Sam", "RXX", m.RoleHost): 0,
+	for reader, want := range map[*storetest.Computer]int{
+		lead: 2, s.Founder: 2,
+		s.Join("Tom", "RTP", m.RoleLead): 1,
+		s.Join("Una", "RA2", m.RoleLead): 0,
+		s.Join("Sam", "RXX", m.RoleHost): 0,
 	} {
-		all, err := guarantees.Read(t.Context(), source{reader, rows})
+		all, err := guarantees.Read(t.Context(), reader.Store)
 		expect.NoError(t, err)
 		expect.Len(t, all, want)
 	}

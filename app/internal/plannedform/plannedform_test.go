@@ -1,46 +1,72 @@
-package plannedform
+package plannedform_test
 
 import (
+	"fmt"
+	"strings"
 	"testing"
 
 	"fyne.io/fyne/v2/test"
 
 	"settle.example/settle/app/internal/asplanned"
+	"settle.example/settle/app/internal/plannedform"
 	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/smallscheme"
 	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
 )
 
-func TestOnlyWhatIsTickedIsRecordedAndUndone(t *testing.T) {
-	test.NewTempApp(t)
-	desk, day := uitest.New(t), m.NewDate(2026, 11, 2)
-	event := func(kind asplanned.Kind, id, person byte, doubt string) asplanned.Event {
-		return asplanned.Event{Kind: kind, ID: m.ID{id}, People: []m.ID{{person}}, On: day, Doubt: doubt}
+func states(s *smallscheme.Scheme, guests ...m.ID) (all []string) {
+	s.T.Helper()
+	for _, id := range guests {
+		guest := s.Arrival(id)
+		all = append(all, fmt.Sprint(guest.Bookings[0].State, " ", guest.Pairings[0].State))
 	}
-	f := &form{desk: desk, events: []asplanned.Event{
-		event(asplanned.Arrival, 1, 11, ""), event(asplanned.Pickup, 2, 11, ""),
-		event(asplanned.Arrival, 3, 12, ""), event(asplanned.Pickup, 4, 12, ""), event(asplanned.Arrival, 5, 13, "Late"),
-		event(asplanned.Pickup, 6, 13, ""),
-	}}
-	f.show("They arrived")
-	test.Tap(f.boxes[2])
-	desk.Dialogs[0].Verbs[1].Do()
+	return all
+}
+
+func box(desk *uitest.Desk, words string) *xwidget.CheckBox {
+	return uitest.Find(desk.LastDialog().Content, func(c *xwidget.CheckBox) bool { return strings.HasPrefix(c.Label, words) })
+}
+
+func TestOnlyWhatIsTickedIsRecordedAndUndone(t *testing.T) {
+	s := smallscheme.New(t)
+	var guests, bookings []m.ID
+	for _, name := range []string{"Ada", "Bola", "Chi"} {
+		guest := s.Guest(name, 1)
+		s.Match(s.Offer(s.Member("Driver of "+name), m.OfferPickup), guest)
+		guests, bookings = append(guests, guest), append(bookings, s.Book(s.Room(s.Member("Host of "+name)), guest, 1))
+	}
+	s.Do(s.Founder, safety.StopPlacements{Subject: s.Booking(bookings[2]).Room}) // so Chi's arrival is in doubt
+	s.Now = s.Now.AddDate(0, 0, 2)
+	desk := s.Desk(s.Founder)
+	plannedform.Open(desk, s.Founder.Store, asplanned.Arrival)
+	test.Tap(box(desk, "Bola Example arrived"))
+	uitest.Answer(t, desk, "Record as planned")
 	expect.Equal(t, desk.Toasts, []string{"You have recorded 1 arrival and 1 pickup."})
+	expect.Equal(t, states(s, guests...), []string{"arrived done", "confirmed accepted", "confirmed accepted"})
+	expect.Equal(t, s.Booking(bookings[0]).ArrivedOn, s.Today()-1)
+
 	desk.Undos[len(desk.Undos)-1]()
-	expect.Equal(t, desk.Done[0].(m.Batch).Commands, []m.Command{
-		m.MarkArrived{Booking: m.ID{1}, On: day, AsPlanned: true}, m.FinishPairing{Pairing: m.ID{2}, To: m.PairingDone, On: day},
-	})
-	expect.Equal(t, desk.Done[1].(m.Batch).Commands, []m.Command{m.UndoArrival{Booking: m.ID{1}}, m.ReopenPairing{Pairing: m.ID{2}}})
+	expect.Equal(t, states(s, guests[0]), []string{"confirmed accepted"})
 }
 
 func TestWhatEndsALegalTaskIsNeverTickedInAdvance(t *testing.T) {
-	test.NewTempApp(t)
-	desk := uitest.New(t)
-	f := &form{desk: desk, events: []asplanned.Event{
-		{Kind: asplanned.Check, ID: m.ID{1}}, {Kind: asplanned.Check, ID: m.ID{2}}, {Kind: asplanned.Departure, Doubt: "No check"},
-	}}
-	f.show(Label(asplanned.Check))
-	test.Tap(f.boxes[1])
-	desk.Dialogs[0].Verbs[1].Do()
-	expect.Equal(t, desk.Done[0].(m.Batch).Commands, []m.Command{m.RecordRightToRent{Booking: m.ID{2}, ByHost: true}})
+	s := smallscheme.New(t)
+	ada := s.Book(s.Room(s.Member("Hana Host")), s.Guest("Ada", 1), 1)
+	bola := s.MoveIn(s.Room(s.Member("Ivy Host")), s.Guest("Bola", 1))
+	s.Do(s.Founder, m.MarkArrived{Booking: ada, On: s.Today() - 7})
+	desk := s.Desk(s.Founder)
+	plannedform.Open(desk, s.Founder.Store, asplanned.Check)
+	test.Tap(box(desk, "Bola Example was checked"))
+	uitest.Answer(t, desk, "Record checks")
+	expect.Len(t, s.Booking(ada).Fold.Checks, 0)
+	expect.Len(t, s.Booking(bola).Fold.Checks, 1)
+
+	s.Now = s.Now.AddDate(0, 0, 22)
+	desk = s.Desk(s.Founder)
+	plannedform.Open(desk, s.Founder.Store, asplanned.Departure)
+	uitest.Wants(t, desk.LastDialog().Content, "A right to rent check is missing.")
+	expect.Equal(t, box(desk, "Ada Example left").Checked, false)
 }

@@ -1,7 +1,6 @@
 package records_test
 
 import (
-	"context"
 	"fmt"
 	"math/rand/v2"
 	"os"
@@ -14,6 +13,7 @@ import (
 	"settle.example/settle/app/internal/records"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/smallscheme"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/intake"
 	"settle.example/settle/marketplace/safety"
@@ -132,22 +132,17 @@ func TestAnExportGivesANewSystemTheSameNightsAndRent(t *testing.T) {
 	}
 }
 
-// hostsOwnRooms answers as if each host had listed their own room.
-type hostsOwnRooms struct{ records.Store }
-
-func (s hostsOwnRooms) RoomDetail(ctx context.Context, id m.ID) (m.RoomDetail, error) {
-	d, err := s.Store.RoomDetail(ctx, id)
-	d.Mine = false
-	return d, err
-}
-
 func TestRoomsThatHostsListedAreExportedButNotPaused(t *testing.T) {
-	o := records.Options{All: true, Today: m.DateOf(march), Reference: must(assets.Builtin())}
-	saved := must(records.Save(t.Context(), hostsOwnRooms{withRooms(t, march).Store}, t.TempDir(), o))
-	expect.Equal(t, saved.Rows["rooms"], 3)
-	expect.Equal(t, saved.History(), "0 stays, 0 past arrivals, 3 hosts and 3 volunteers")
+	s := smallscheme.New(t)
+	host := s.Join("Nora Field", "RA2", m.RoleHost|m.RoleVolunteer)
+	s.Room(host.Person)
+	s.Room(host.Person)
+	o := records.Options{All: true, Today: s.Today(), Reference: must(assets.Builtin())}
+	saved := must(records.Save(t.Context(), s.Founder.Store, t.TempDir(), o))
+	expect.Equal(t, saved.Rows["rooms"], 2)
+	expect.Equal(t, saved.History(), "0 stays, 0 past arrivals, 2 hosts and 1 volunteer") // the founder hosts too
 	expect.Len(t, saved.Closing, 0)
-	expect.Contains(t, fmt.Sprint(saved.Notes), "3 rooms that only the host can change")
+	expect.Contains(t, fmt.Sprint(saved.Notes), "2 rooms that only the host can change")
 }
 
 func TestAnExportSaysWhenAGuestLivesInAStoppedRoom(t *testing.T) {

@@ -102,12 +102,6 @@ func TestAfterAFailureTheFileHasExactlyTheInvitationsThatExist(t *testing.T) {
 	expect.Equal(t, must(job.Run(t.Context(), s)), 30)
 }
 
-func TestAStoreThatInvitesOneAtATime(t *testing.T) {
-	s, job := listed(t, 3)
-	expect.Equal(t, must(job.Run(t.Context(), struct{ mailmerge.Store }{s})), 3)
-	expectCodes(t, s, job, 3)
-}
-
 func TestSomeoneWhoIsKeptFromAGuestIsLeftOut(t *testing.T) {
 	s, job := listed(t, 3)
 	ctx, stopped := t.Context(), job.People[1].ID

@@ -25,7 +25,7 @@ func (d *desktop) inviteByFile() (invitation, transfer handover.File) {
 	i, err := p.Invitation(d.t.Context(), marketplace.InvitePerson{Name: "Tom Price", Org: "RA2", Roles: marketplace.RoleLead}, nil)
 	expect.NoError(d.t, err)
 	first, second := filepath.Join(d.t.TempDir(), "a.settle"), filepath.Join(d.t.TempDir(), "a.settle")
-	expect.NoError(d.t, i.Write(first))
+	expect.NoError(d.t, i.Save(d.t.Context(), first, "", nil))
 	_, err = i.Bundle(d.t.Context(), second, nil)
 	expect.NoError(d.t, err)
 	return handover.Identify(first), handover.Identify(second)

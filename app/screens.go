@@ -89,5 +89,5 @@ func (a *App) listRoom(d ui.Desk, seen data, r ui.Route) ui.Screen {
 
 // homePage gives Home the cards of a host and a volunteer, because screens do not import one another.
 func homePage(d ui.Desk, seen data, r ui.Route) ui.Screen {
-	return home.NewWith(d, seen, r, myrooms.Section(d, seen), welcome.Section(d, seen))
+	return home.New(d, seen, r, myrooms.Section(d, seen), welcome.Section(d, seen))
 }

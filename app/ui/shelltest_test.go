@@ -162,7 +162,7 @@ func openBench(t *testing.T, s *smallscheme.Scheme, user *storetest.Computer, wo
 	reference, err := user.Reference(t.Context())
 	expect.NoError(t, err)
 	b.Shell = ui.New(ui.Options{
-		Window: b.w, Store: b.store, Finder: user.Store, Work: work, Makers: makers, Settings: map[string]string{}, Me: me, Reference: reference,
+		Window: b.w, Store: b.store, Work: work, Makers: makers, Settings: map[string]string{}, Me: me, Reference: reference,
 		Now:             func() time.Time { return s.Now },
 		ConcernsWaiting: func(context.Context) (int, error) { return 2, nil },
 		Invitation: func(path string) error {

@@ -250,7 +250,7 @@ func TestDriversAndBuddiesAreBookedInOneCall(t *testing.T) {
 func TestRequestsHasTheSameCall(t *testing.T) {
 	o := newOffice(t)
 	booking := o.Do(o.helen, *o.request()).Began[0]
-	o.desk.Put(callsheet.New(o.desk, o.helen.Store))
+	o.desk.Put(callsheet.Open(o.desk, o.helen.Store, ui.To(ui.PageCallSheet), xwidget.RealTime))
 	uitest.Wants(t, o.desk.Page(), "Could a nurse stay", "not been approved", "Yes, but ask Ancy first")
 	uitest.Press(t, o.desk, bookcall.SaidYes)
 	uitest.Wants(t, o.desk.Page(), "It is confirmed.", "07700 900063")
@@ -284,7 +284,7 @@ func TestAYesThatWaitsForTheHostsComputerIsUnderWaiting(t *testing.T) {
 	o.room = o.addRoom(o.Invite(o.helen, m.InvitePerson{Name: "Hana Host", Org: "RA2", Roles: m.RoleHost}), m.ID{})
 	_, err := o.helen.Do(t.Context(), m.BookByPhone{Request: o.request()})
 	expect.NoError(t, err)
-	o.desk.Put(callsheet.New(o.desk, o.helen.Store))
+	o.desk.Put(callsheet.Open(o.desk, o.helen.Store, ui.To(ui.PageCallSheet), xwidget.RealTime))
 	uitest.Wants(t, o.desk.Page(), "Hana Host", "the nights are not held yet")
 	expect.Equal(t, uitest.All[*xwidget.Tabs](o.desk.Page())[0].Options[1].Label, "Waiting (1)")
 }

@@ -37,10 +37,6 @@ func (b *backend) Found(_ context.Context, f firstrun.Founding) error {
 	return b.err
 }
 
-func (b *backend) Demo(ctx context.Context, progress func(done, total int)) error {
-	return b.DemoAs(ctx, marketplace.RoleCoordinator, progress)
-}
-
 func (b *backend) DemoAs(_ context.Context, role marketplace.Roles, progress func(done, total int)) error {
 	b.demos = append(b.demos, role)
 	progress(1, 2)

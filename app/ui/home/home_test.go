@@ -56,7 +56,7 @@ func TestAFailureIsASentenceWithAWayOn(t *testing.T) {
 	w := open(s, tom)
 	s.Guest("Ada", 10)
 	store := &damaged{noFolder: w.store, tasks: m.Errorf(m.Damaged, "The database is damaged.")}
-	w.Put(home.NewWith(w.Desk, store, homePage))
+	w.Put(home.New(w.Desk, store, homePage))
 	w.wants("The database is damaged.")
 	store.tasks = nil
 	w.press("Try again")
@@ -92,7 +92,7 @@ func TestAConflictIsToldWithOtherRoomsToAskFor(t *testing.T) {
 	expect.Equal(t, w.leadsTo("Fix booking"), ui.ToID(ui.PageBooking, lost))
 
 	unreadable := open(s, tom)
-	unreadable.Put(home.NewWith(unreadable.Desk, &damaged{noFolder: w.store, booking: m.Errorf(m.NotFound, "Booking not found.")}, homePage))
+	unreadable.Put(home.New(unreadable.Desk, &damaged{noFolder: w.store, booking: m.Errorf(m.NotFound, "Booking not found.")}, homePage))
 	unreadable.wants("Find another room")
 	unreadable.lacks("Nobody is at fault", "Booking not found.")
 

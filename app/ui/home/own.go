@@ -17,16 +17,6 @@ import (
 	"settle.example/settle/marketplace/visibility"
 )
 
-// NewWith is [New], but shows the sections to anyone who has no pages of their own for hosting and volunteering.
-func NewWith(desk ui.Desk, data Data, r ui.Route, sections ...ownpage.Section) ui.Screen {
-	made := New(desk, data, r)
-	if s, ok := made.(*screen); ok && s.query.Summary && ownpage.IsHome(desk.Me()) && !desk.Me().Person.IsZero() {
-		s.sections = sections
-		s.query.Every, s.query.Limit = true, tasksAPage
-	}
-	return made
-}
-
 // readSections shows a section's failure on the page, so that it hides no task.
 func (s *screen) readSections(ctx context.Context, me marketplace.Me) (all []func(*ownpage.Page)) {
 	for _, section := range s.sections {

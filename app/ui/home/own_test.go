@@ -38,7 +38,7 @@ func TestEachTaskIsShownOnceAsACardOrARow(t *testing.T) {
 	showsOnce(w, card, uncovered)
 	w.lacks(row)
 
-	w.Put(home.NewWith(w.Desk, w.store, homePage, failing{welcome.Section(w.Desk, w.store)}))
+	w.Put(home.New(w.Desk, w.store, homePage, failing{welcome.Section(w.Desk, w.store)}))
 	showsOnce(w, "It is damaged.", row, uncovered)
 	w.lacks(card)
 

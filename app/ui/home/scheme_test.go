@@ -1,14 +1,11 @@
 package home_test
 
 import (
-	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
 	"testing"
 
-	"settle.example/settle/app/internal/folderform"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/home"
 	"settle.example/settle/app/ui/myrooms"
@@ -26,16 +23,10 @@ import (
 
 var homePage = ui.To(ui.PageHome)
 
-// noFolder adds what the window adds to the store, for a computer that has no shared folder.
-type noFolder struct{ *sqlite.Store }
-
-func (noFolder) SharedFolder(context.Context) (folderform.State, error) {
-	return folderform.State{}, nil
+type noFolder struct {
+	*sqlite.Store
+	uitest.NoFolder
 }
-func (noFolder) UseFolder(context.Context, string, bool) (string, error) {
-	return "", errors.ErrUnsupported
-}
-func (noFolder) StopFolder(context.Context) error { return nil }
 
 // window is Home on someone's computer.
 type window struct {
@@ -47,14 +38,14 @@ type window struct {
 
 func open(s *smallscheme.Scheme, on *storetest.Computer) *window {
 	s.T.Helper()
-	w := &window{Desk: s.Desk(on), t: s.T, store: noFolder{on.Store}}
+	w := &window{Desk: s.Desk(on), t: s.T, store: noFolder{Store: on.Store}}
 	w.show(homePage)
 	return w
 }
 
 // show gives the page a host's and a volunteer's cards, as the program does.
 func (w *window) show(r ui.Route) {
-	w.screen = home.NewWith(w.Desk, w.store, r, myrooms.Section(w.Desk, w.store), welcome.Section(w.Desk, w.store))
+	w.screen = home.New(w.Desk, w.store, r, myrooms.Section(w.Desk, w.store), welcome.Section(w.Desk, w.store))
 	w.Put(w.screen)
 }
 

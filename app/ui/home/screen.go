@@ -88,12 +88,18 @@ var (
 )
 
 // New makes the summary. With the choice "tasks" it lists those of one kind, or "today", "all", "not_yet" or "old", starting at "from".
-// For a coordinator, "own" leaves out other leads' routine work, and "trust" lists only that.
-func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
+// For a coordinator, "own" leaves out other leads' routine work, and "trust" lists only that. The sections are for anyone who has
+// no pages of their own for hosting and volunteering.
+func New(desk ui.Desk, data Data, r ui.Route, sections ...ownpage.Section) ui.Screen {
 	if r == ui.Reminders() {
 		return notecard.NewReminders(desk, data)
 	}
-	return &screen{desk: desk, data: data, route: r, query: queryOf(r)}
+	s := &screen{desk: desk, data: data, route: r, query: queryOf(r)}
+	if s.query.Summary && ownpage.IsHome(desk.Me()) && !desk.Me().Person.IsZero() {
+		s.sections = sections
+		s.query.Every, s.query.Limit = true, tasksAPage
+	}
+	return s
 }
 
 // Content builds the page and begins to load it.

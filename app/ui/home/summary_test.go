@@ -106,7 +106,7 @@ func TestAVolunteerWhoseCardsFailIsLedToTheirOwnPage(t *testing.T) {
 		s.Ask(offer, guest)
 	}
 	w := open(s, tomasz)
-	w.Put(home.NewWith(w.Desk, w.store, homePage, failing{welcome.Section(w.Desk, w.store)}))
+	w.Put(home.New(w.Desk, w.store, homePage, failing{welcome.Section(w.Desk, w.store)}))
 	w.lacks("Staying now")
 	expect.Equal(t, w.leadsTo("View requests"), ui.To(ui.PageWelcome).Set("view", "mine"))
 }

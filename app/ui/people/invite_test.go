@@ -2,6 +2,7 @@ package people_test
 
 import (
 	"errors"
+	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -98,7 +99,9 @@ func TestSomebodyIsInvitedWithOneFile(t *testing.T) {
 	press(t, shown, "Save the invitation")
 	uitest.Wants(t, shown, "Saved to "+d.Pick)
 	expect.Equal(t, d.Offered, []string{"Invitation for Grace Okoro.settle"})
-	saved, err := identity.ReadInvitation(d.Pick)
+	text, err := os.ReadFile(d.Pick)
+	expect.NoError(t, err)
+	saved, err := identity.ParseInvitation(text)
 	expect.NoError(t, err)
 	expect.Equal(t, s.Add(sqlite.Join(t.Context(), t.TempDir(), saved, s.Options())).Person, all[0].Person)
 }

@@ -258,8 +258,8 @@ func workplace(s *smallscheme.Scheme, name string) (found []string) {
 	s.T.Helper()
 	reference, err := s.Founder.Reference(s.T.Context())
 	expect.NoError(s.T, err)
-	for _, site := range reference.Sites() {
-		if site.Name == name {
+	for _, place := range reference.FindPlace(name) {
+		if site, ok := reference.Site(place.Code); ok && site.Name == name {
 			found = append(found, site.Code, site.Operator, site.Postcode)
 		}
 	}

@@ -49,6 +49,8 @@ func (s *Scheme) Desk(on *storetest.Computer) *uitest.Desk {
 	me, err := on.Me(s.T.Context())
 	expect.NoError(s.T, err)
 	desk.Person, desk.Time = me, s.Now
+	offers, err := on.Offers(s.T.Context(), m.OfferFilter{Volunteer: me.Person, Limit: 1})
+	desk.Offers = err == nil && len(offers) > 0
 	desk.Do = func(c m.Command) (m.Receipt, error) {
 		defer s.Share()
 		s.Now = s.Now.Add(s.Tick)

@@ -240,11 +240,7 @@ func (s *sealer) withStandIns(ctx context.Context, seal marketplace.Seal) (marke
 		} else if len(keys) > 0 || a.Ring == marketplace.RingRecovery {
 			continue
 		}
-		orgs := []string{s.actor.Org}
-		if p := s.t.sys.Persons[a.Person]; a.Ring == marketplace.RingPerson && p != nil {
-			orgs = []string{p.Org, s.actor.Org}
-		}
-		for _, org := range orgs {
+		for _, org := range []string{s.orgOf(a, seal.To), s.actor.Org} {
 			leads := marketplace.Audience{Ring: marketplace.RingLeads, Org: org}
 			if _, ok, err := s.ring(ctx, leads); err != nil {
 				return seal, err
@@ -255,6 +251,23 @@ func (s *sealer) withStandIns(ctx context.Context, seal marketplace.Seal) (marke
 		}
 	}
 	return seal, nil
+}
+
+// orgOf returns the trust that looks after an audience. Someone whom this command adds is not a member yet, so theirs is
+// the trust that the rest of the seal names.
+func (s *sealer) orgOf(a marketplace.Audience, all []marketplace.Audience) string {
+	if a.Ring != marketplace.RingPerson {
+		return s.actor.Org
+	}
+	if p := s.t.sys.Persons[a.Person]; p != nil {
+		return p.Org
+	}
+	for _, other := range all {
+		if other.Org != "" {
+			return other.Org
+		}
+	}
+	return s.actor.Org
 }
 
 // ring returns an audience's newest ring. If that is missing or compromised, it creates one if the user may.

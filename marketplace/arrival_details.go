@@ -95,10 +95,8 @@ func (a *Arrival) MeeterHasLeft(v View) (left bool, _ error) {
 	if err != nil || name == "" {
 		return false, err
 	}
-	if guards, ok := safeguardsOf(v); ok {
-		if alike, err := guards.Resembles(v, name, phone); err != nil || len(alike) > 0 {
-			return err == nil, err
-		}
+	if alike, err := v.Index().Safeguards().Resembles(v, name, phone); err != nil || len(alike) > 0 {
+		return err == nil, err
 	}
 	for _, p := range v.System().Persons {
 		text, err := v.Text(p.Name)

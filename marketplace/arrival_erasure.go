@@ -53,19 +53,6 @@ func (k *KnownArrival) HadName(p Personal) (had, known bool) {
 	return slices.ContainsFunc(traces, func(t string) bool { return strings.Contains(k.traces, t) }), k.traces != "" && traces != nil
 }
 
-// MessageView is a [View] that can find messages, whose subject is encrypted. The store implements it.
-type MessageView interface {
-	// Messages returns the readable letters about an arrival's bookings and pairings.
-	Messages(arrival ID) ([]*Entry, error)
-}
-
-func messagesAbout(v View, arrival ID) ([]*Entry, error) {
-	if source, ok := ViewAs[MessageView](v); ok {
-		return source.Messages(arrival)
-	}
-	return nil, nil
-}
-
 // EntriesAbout returns the entries whose private parts describe a person, oldest first. records is from [RecordsOf].
 func EntriesAbout(v View, records []*Arrival) (all []*Entry, _ error) {
 	theirs := func(id ID) bool {
@@ -81,7 +68,7 @@ func EntriesAbout(v View, records []*Arrival) (all []*Entry, _ error) {
 				all = append(all, e)
 			}
 		}
-		messages, err := messagesAbout(v, a.ID)
+		messages, err := v.Messages(a.ID)
 		if err != nil {
 			return nil, err
 		}

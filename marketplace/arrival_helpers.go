@@ -33,7 +33,7 @@ func (p *Personal) awaitHelpers(was Personal, guest ID, org string) []Draft {
 // MemberKnownAs returns the member who has a name and phone number or, failing that, the name and no number. It is zero
 // if there are several, or if they have left.
 func MemberKnownAs(v View, name, phone string) (ID, error) {
-	merges, err := MergesOf(v)
+	merges, err := v.Index().Merges()
 	if err != nil {
 		return ID{}, err
 	}

@@ -98,7 +98,7 @@ func (c SamePerson) Decide(v View) ([]Draft, error) {
 	if gone.bed {
 		return nil, Errorf(Refused, "Both records have a booking. Cancel the booking that is not needed, then merge the records.")
 	}
-	ref, err := referenceOf(v)
+	ref, err := v.Index().Reference()
 	if err != nil {
 		return nil, err
 	}

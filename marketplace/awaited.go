@@ -2,19 +2,10 @@ package marketplace
 
 // awaits reports whether an entry has details for the user that only their other computers can open so far.
 func awaits(v View, ref Ref) (bool, error) {
-	index, ok := HelpIndexOf(v).(SealedIndex)
-	if !ok || ref.IsZero() {
+	if ref.IsZero() {
 		return false, nil
 	}
-	return index.Awaits(ref)
-}
-
-// SealedIndex knows who an entry is sealed to. The store's index is one.
-type SealedIndex interface {
-	// Awaits reports whether an entry has details for the user that only their other computers can open so far.
-	Awaits(entry Ref) (bool, error)
-	// LeavesOut reports whether an entry has sealed details, and none of them is for a key of the person.
-	LeavesOut(entry Ref, person ID) (bool, error)
+	return v.Index().Awaits(ref)
 }
 
 // owedDevice returns the device for which a host or volunteer is still owed their guest's details, or zero. That is the
@@ -23,11 +14,10 @@ func (b *briefing) owedDevice(v View, person ID, namesIn Ref, replacement Device
 	if b.owedTo(replacement) {
 		return replacement, nil
 	}
-	index, ok := HelpIndexOf(v).(SealedIndex)
-	if !ok || len(b.devices) > 0 || !v.System().Reachable(person) {
+	if len(b.devices) > 0 || !v.System().Reachable(person) {
 		return DeviceID{}, nil
 	}
-	if leftOut, err := index.LeavesOut(namesIn, person); err != nil || !leftOut {
+	if leftOut, err := v.Index().LeavesOut(namesIn, person); err != nil || !leftOut {
 		return DeviceID{}, err
 	}
 	return v.System().anyDeviceOf(person), nil
@@ -43,10 +33,7 @@ func (r *Room) AwaitsBriefing(v View, b *Booking) (bool, error) {
 	if fields, err := v.Opened(b.NamesIn()); err != nil || len(fields) > 0 {
 		return false, err
 	}
-	if index, ok := HelpIndexOf(v).(SealedIndex); ok {
-		return index.LeavesOut(b.NamesIn(), r.Facts.Host) // erased details will never come
-	}
-	return true, nil
+	return v.Index().LeavesOut(b.NamesIn(), r.Facts.Host) // erased details will never come
 }
 
 // refuseUnread stops a host from accepting a request whose note may set a condition that they have not seen.

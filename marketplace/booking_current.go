@@ -6,7 +6,6 @@ import (
 
 	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace/internal/storeparts"
 )
 
 // A stay that has begun is one booking. It asks for the nights from today, and a note gives its true first night.
@@ -27,9 +26,7 @@ type BookCurrentStay struct {
 
 // Decide implements [Command].
 func (c BookCurrentStay) Decide(v View) ([]Draft, error) {
-	if preview, ok := ViewAs[storeparts.Preview[PastView]](v); ok {
-		v = preview.WithPast()
-	}
+	v = withPast(v)
 	switch today := DateOf(v.Now()); {
 	case c.Nights.To <= today:
 		return NoteStay{Room: c.Room, Arrivals: c.Arrivals, Nights: c.Nights, Week: c.Week}.Decide(v)

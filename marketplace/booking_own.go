@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/fit"
-	"settle.example/settle/marketplace/internal/storeparts"
 )
 
 // BelongsTo reports whether an organisation answers for the room itself, so that it has nobody to ask.
@@ -19,9 +18,7 @@ type BookOwnRoom struct {
 
 // Decide implements [Command].
 func (c BookOwnRoom) Decide(v View) ([]Draft, error) {
-	if preview, ok := ViewAs[storeparts.Preview[PastView]](v); ok {
-		v = preview.WithPast()
-	}
+	v = withPast(v)
 	drafts, err := c.Request.Decide(v)
 	request := slices.IndexFunc(drafts, func(d Draft) bool {
 		_, asks := d.Fact.(*BookingRequested)

@@ -4,7 +4,6 @@ import (
 	"cmp"
 
 	"settle.example/settle/internal/fit"
-	"settle.example/settle/marketplace/internal/storeparts"
 )
 
 // BookByPhone records a host's answer and takes the booking as far as it can safely go. It is saved whole or not at all.
@@ -45,9 +44,7 @@ func (c BookByPhone) Decide(v View) ([]Draft, error) {
 
 // Plan decides the command, and says how far it gets.
 func (c BookByPhone) Plan(v View) (plan PhonePlan, err error) {
-	if preview, ok := ViewAs[storeparts.Preview[PastView]](v); ok {
-		v = preview.WithPast()
-	}
+	v = withPast(v)
 	batch := newBatchView(v)
 	if plan.Room, plan.Booking, err = c.request(batch); err != nil {
 		return plan, err

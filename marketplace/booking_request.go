@@ -283,7 +283,7 @@ func (p *party) checkRequest(v View, r *Room, c RequestBooking) error {
 	for _, b := range p.lapsed(r, now) {
 		placement.booking = b.ID
 	}
-	late, err := booksLate(v, c.Arrivals, c.Dates)
+	late, err := v.Index().Safeguards().BooksLate(v, c.Arrivals, c.Dates)
 	if err != nil {
 		return err
 	}

@@ -269,8 +269,8 @@ func (s *CallStatus) readPerson(v View, a *Arrival) error {
 	opened, err := a.Opened(v.Opened)
 	s.coming = append(s.coming, a)
 	s.party.add(a.ID, a.Facts.Unsealed(opened).Needs, opened[fieldWomensRoom])
-	if history, ok := historyOf(v); ok && err == nil && !s.party.traceable {
-		s.party.traceable, err = history.Traceable(v, a.ID)
+	if err == nil && !s.party.traceable {
+		s.party.traceable, err = v.Index().Safeguards().Traceable(v, a.ID)
 	}
 	return err
 }

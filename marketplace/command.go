@@ -6,24 +6,10 @@ import (
 	"slices"
 )
 
-// PastView is a [View] that can also read single entries. The store implements it. It is separate so that other
-// implementations of View still compile; commands that need it fail without it.
-type PastView interface {
-	View
-	// History returns every entry of a subject, in fold order.
-	History(subject ID) ([]*Entry, error)
-	// Written returns the entries of a device's log from one seq to another.
-	Written(device DeviceID, from, to uint64) ([]*Entry, error)
-	// AskedFor returns when a room or a volunteer was last asked for the arrival; zero where none ever was.
-	AskedFor(arrival ID) (Clock, error)
-}
-
-// pastOf unwraps v and returns it as a PastView.
-func pastOf(v View) (PastView, error) {
-	if past, ok := ViewAs[PastView](v); ok {
-		return past, nil
-	}
-	return nil, Errorf(Unavailable, "Settle cannot look up earlier changes at the moment.")
+// Command is a user's action. Decide checks it against the view and returns the entries to write, or an [Error] that
+// explains the refusal. It has no side effects.
+type Command interface {
+	Decide(v View) ([]Draft, error)
 }
 
 // Receipt describes the entries that a command wrote. They are already durable.

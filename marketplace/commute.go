@@ -23,7 +23,7 @@ func (c StateCommute) Decide(v View) ([]Draft, error) {
 	if !r.MayStateCommute(v.Actor()) {
 		return nil, Errorf(NotAllowed, "Only the host, a lead or a coordinator can record a room’s travel time to work. Ask one of them.")
 	}
-	ref, err := referenceOf(v)
+	ref, err := v.Index().Reference()
 	if err != nil {
 		return nil, err
 	}
@@ -110,7 +110,7 @@ func (p *Placement) newJourneys(v View, b *Booking) (all []Objection, _ error) {
 	if b.State == StateRequested { // confirming warns of it
 		return nil, nil
 	}
-	ref, err := referenceOf(v)
+	ref, err := v.Index().Reference()
 	if err != nil {
 		return nil, err
 	}
@@ -124,12 +124,4 @@ func (p *Placement) newJourneys(v View, b *Booking) (all []Objection, _ error) {
 		}
 	}
 	return all, nil
-}
-
-// referenceOf includes the workplaces that coordinators have added, if the view knows them.
-func referenceOf(v View) (*assets.Reference, error) {
-	if index := HelpIndexOf(v); index != nil {
-		return index.Reference()
-	}
-	return assets.Builtin()
 }

@@ -3,8 +3,6 @@ package marketplace
 import (
 	"cmp"
 	"slices"
-
-	"settle.example/settle/marketplace/internal/storeparts"
 )
 
 // A move, a replacement, a new sharer and reinstating all make a second booking for one stay. This file decides which
@@ -67,11 +65,7 @@ func ContinuationOf(v View, request *BookingFacts, guest, instead ID) (c Continu
 
 // stayParts returns a guest's bookings with their present trust.
 func stayParts(v View, guest ID) (all []stayPart, _ error) {
-	index, ok := HelpIndexOf(v).(storeparts.Beds[ID, PlannedBed])
-	if !ok {
-		return nil, nil
-	}
-	beds, err := index.BedsOf(guest)
+	beds, err := v.Index().BedsOf(guest)
 	if err != nil || len(beds) == 0 {
 		return nil, err
 	}
@@ -102,12 +96,8 @@ func stayParts(v View, guest ID) (all []stayPart, _ error) {
 
 // AgreedTerms reads the statements that [PaymentFacts.Agreed] needs.
 func AgreedTerms(v View, org string) (PaymentFacts, error) {
-	source, ok := ViewAs[StatementView](v)
-	if !ok {
-		return PaymentFactsOf(v.System(), v.Actor(), nil, org, DateOf(v.Now())), nil
-	}
-	set, errSet := source.Statements(PaymentSet{}.Kind())
-	carried, err := source.Statements(TermsCarried{}.Kind())
+	set, errSet := v.Statements(PaymentSet{}.Kind())
+	carried, err := v.Statements(TermsCarried{}.Kind())
 	var entries []*Entry
 	for _, s := range slices.Concat(set, carried) {
 		entries = append(entries, s.Entry)

@@ -38,3 +38,11 @@ func (*AccessRead) owner() string { return "" }
 func (f *AccessRead) valid(Date) bool { return len(f.Changes) > 0 }
 
 func (*AccessRead) allows(*System, Actor, Date) bool { return true }
+
+// Actor is the person using a device, according to the membership entries.
+type Actor struct {
+	Device DeviceID
+	Person ID
+	Org    string
+	Roles  Roles
+}

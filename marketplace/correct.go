@@ -3,8 +3,6 @@ package marketplace
 import (
 	"cmp"
 	"slices"
-
-	"settle.example/settle/marketplace/internal/storeparts"
 )
 
 // CorrectBooking puts a slip right, all at once or not at all. Zero values stay as they are. It is made of the ordinary
@@ -62,7 +60,7 @@ type correcting struct {
 
 // run first applies any commands that have to come before the correction.
 func (c CorrectBooking) run(v View, first ...Command) (*correcting, error) {
-	if reader, ok := ViewAs[storeparts.Preview[PastView]](v); ok { // a query's view, for a preview
+	if reader, ok := ViewAs[QueryView](v); ok {
 		_, isDry := ViewAs[dryRun](v)
 		v = reader.WithPast()
 		if isDry {

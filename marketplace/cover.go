@@ -6,7 +6,6 @@ import (
 
 	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace/internal/storeparts"
 )
 
 // Covered reports whether anyone has covered the room or offer, even without effect. Versions before 0.6.0 cannot
@@ -44,7 +43,7 @@ func (k keeping) coverable(v View) bool {
 	if !k.first.keptByColleague(sys, k.Keeper) {
 		return false
 	}
-	merges, err := MergesOf(v)
+	merges, err := v.Index().Merges()
 	return err == nil && merges.Kept(sys.Devices[k.Keeper].Person) != merges.Kept(k.owner)
 }
 
@@ -96,10 +95,8 @@ func (k keeping) way(v View) Way {
 // explain says whose computer keeps it, and what covering will do.
 func (k keeping) explain(v View) string {
 	where := "a colleague’s computer"
-	if index, ok := HelpIndexOf(v).(storeparts.Keepers[DeviceID, KeeperRow]); ok {
-		if row, err := index.Keeper(k.Keeper); err == nil { // advice must not fail a command
-			where = row.whereabouts(InstantOf(v.Now()))
-		}
+	if row, err := v.Index().Keeper(k.Keeper); err == nil { // advice must not fail a command
+		where = row.whereabouts(InstantOf(v.Now()))
 	}
 	return "This " + k.noun + " is managed by " + where + ". If your colleague is away, take over the " + k.noun +
 		" so that " + k.agreements + " can go ahead."
@@ -141,10 +138,7 @@ const mostToAsk = 3
 // someone who is being kept from a guest.
 func LeadsToAsk(v View, org string) string {
 	sys, today := v.System(), DateOf(v.Now())
-	leftOut := []ID{v.Actor().Person}
-	if history, ok := historyOf(v); ok {
-		leftOut = append(leftOut, history.KeptFromGuests(v)...)
-	}
+	leftOut := append([]ID{v.Actor().Person}, v.Index().Safeguards().KeptFromGuests(v)...)
 	var names, elsewhere []string
 	for id, p := range sys.Persons {
 		lead := Actor{Person: id, Org: p.Org, Roles: p.Roles}

@@ -1,20 +1,16 @@
 package marketplace
 
-import (
-	"slices"
-
-	"settle.example/settle/marketplace/internal/storeparts"
-)
+import "slices"
 
 // EmailAsOf returns the email address that a member, arrival or room had at a time, if this computer can read it.
 func EmailAsOf(v View, record ID, then Clock) (string, error) {
-	past, ok := ViewAs[storeparts.Preview[PastView]](v)
-	if !ok {
-		return "", nil
+	past, err := pastOf(withPast(v))
+	if err != nil {
+		return "", err
 	}
-	history := past.WithPast().History
-	if people, ok := HelpIndexOf(v).(PeopleIndex); ok && v.System().Persons[record] != nil {
-		history = people.Contacts
+	history := past.History
+	if v.System().Persons[record] != nil {
+		history = v.Index().Contacts
 	}
 	entries, err := history(record)
 	for _, e := range slices.Backward(entries) {

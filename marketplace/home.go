@@ -1,10 +1,6 @@
 package marketplace
 
-import (
-	"cmp"
-
-	"settle.example/settle/marketplace/internal/storeparts"
-)
+import "cmp"
 
 // AddHome records a home: the person's own, or with OfOrganisation one that the organisation offers (a residence, a
 // house that a trust owns). The address is sealed; it is shown to a guest's leads once a booking is confirmed.
@@ -140,11 +136,10 @@ func (h *Home) changeTo(v View, next HomeAdded, address string, toLeads Switch) 
 
 // hasManagedRoom reports whether the home has a room that its host has not claimed from the leads.
 func (h *Home) hasManagedRoom(v View, host ID) (bool, error) {
-	index, ok := HelpIndexOf(v).(storeparts.Rooms[ID])
-	if !ok || host.IsZero() {
+	if host.IsZero() {
 		return false, nil
 	}
-	rooms, err := index.RoomsOf(host)
+	rooms, err := v.Index().RoomsOf(host)
 	for _, id := range rooms {
 		r, err := v.Room(id)
 		if err != nil {

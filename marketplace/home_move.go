@@ -7,7 +7,6 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace/internal/house"
-	"settle.example/settle/marketplace/internal/storeparts"
 )
 
 // followAddress drafts what a host's new address means: another house needs its own visit, and its rooms are in its town.
@@ -108,13 +107,10 @@ func (b *batchView) claimToMove(r *Room) error {
 
 // roomsAt returns at least the rooms in a home, whose host may not be known.
 func (b *batchView) roomsAt(home, host ID) ([]ID, error) {
-	if index, ok := HelpIndexOf(b).(storeparts.Rooms[ID]); ok && !host.IsZero() {
-		return index.RoomsOf(host)
+	if host.IsZero() {
+		return b.Index().RoomsIn(home)
 	}
-	if index, ok := HelpIndexOf(b).(storeparts.Homes[ID]); ok {
-		return index.RoomsIn(home)
-	}
-	return nil, nil
+	return b.Index().RoomsOf(host)
 }
 
 // leavesHouse reports whether a change puts a room into another house. An organisation's room stays in its building, so its

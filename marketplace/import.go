@@ -5,8 +5,6 @@ import (
 	"maps"
 	"slices"
 	"strings"
-
-	"settle.example/settle/marketplace/internal/storeparts"
 )
 
 // Batch runs several commands in one transaction. A command sees the records that earlier ones created, so a new room
@@ -21,7 +19,7 @@ type Batch struct {
 // Decide implements [Command].
 func (c Batch) Decide(v View) ([]Draft, error) {
 	b := newBatchView(v)
-	store, refuses := ViewAs[storeparts.Refusals[View, Draft]](v) // it checks again when it writes
+	store, refuses := ViewAs[RefusingView](v) // it checks again when it writes
 	for i, command := range c.Commands {
 		drafts, err := command.Decide(b)
 		if err == nil && c.Each != nil && refuses && len(drafts) > 0 {

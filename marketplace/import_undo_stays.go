@@ -85,7 +85,7 @@ func (d *dependants) check(bookings []*Booking, pairings []*Pairing) error {
 
 // stays undoes the finished stays and the bookings among an import's entries.
 func (c TakeBack) stays(v View, written []*Entry) (drafts []Draft, _ *dependants, _ error) {
-	all, err := stayStatements(v)
+	all, err := v.Statements(StayImported{}.Kind())
 	if err != nil {
 		return nil, nil, err
 	}
@@ -155,11 +155,7 @@ func restoreStay(v View, e *Entry, versions []*Entry) ([]Draft, error) {
 }
 
 func bookingsInRentLists(v View) (map[ID]bool, error) {
-	source, ok := ViewAs[StatementView](v)
-	if !ok {
-		return nil, nil
-	}
-	lists, err := source.Statements(RentExported{}.Kind())
+	lists, err := v.Statements(RentExported{}.Kind())
 	listed := map[ID]bool{}
 	for _, list := range lists {
 		for _, row := range list.Fact.(*RentExported).Rows {

@@ -1,10 +1,6 @@
 package marketplace
 
-import (
-	"slices"
-
-	"settle.example/settle/marketplace/internal/storeparts"
-)
+import "slices"
 
 // StepPackBounced is the tick that follows a pack's if it did not reach the guest. It is on no list of steps.
 const StepPackBounced = "pack_bounced"
@@ -19,11 +15,14 @@ func (l *journeyLog) packBounced() bool { return l.afterPack(StepPackBounced) !=
 // PackBounce returns the command that records that an email to the guest came back. at is zero if the time is not known.
 // The command is nil unless the email could have had the pack that counts as sent.
 func (a *Arrival) PackBounce(v View, at Instant) (Command, error) {
-	store, ok := ViewAs[storeparts.Preview[PastView]](v)
-	if !ok || a.Closed || a.PackSent() == 0 || a.journey.packBounced() {
+	if a.Closed || a.PackSent() == 0 || a.journey.packBounced() {
 		return nil, nil
 	}
-	history, err := store.WithPast().History(a.ID)
+	past, err := pastOf(withPast(v))
+	if err != nil {
+		return nil, err
+	}
+	history, err := past.History(a.ID)
 	if err != nil {
 		return nil, err
 	}

@@ -10,7 +10,6 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace/internal/mailto"
-	"settle.example/settle/marketplace/internal/storeparts"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -182,15 +181,6 @@ func (b *briefing) owedTo(device DeviceID) bool {
 // NamesIn returns the entry that holds the guests' details for the host.
 func (b *Booking) NamesIn() Ref { return cmp.Or(b.brief.entry, b.Began) }
 
-// CurrentNames returns the names in the request, with any corrections that this computer can read.
-func (b *Booking) CurrentNames(v View) ([]string, error) {
-	if index, ok := HelpIndexOf(v).(storeparts.Names[Booking]); ok {
-		return index.GuestNames(b)
-	}
-	fields, err := v.Opened(b.NamesIn())
-	return strings.FieldsFunc(fields[FieldName], func(r rune) bool { return r == '\n' }), err
-}
-
 // NamesIn returns the entry that holds the guest's details for the volunteer.
 func (p *Pairing) NamesIn() Ref { return cmp.Or(p.brief.entry, p.Asked) }
 
@@ -322,11 +312,10 @@ func (o *Offer) briefsDue(v View) (due []Draft, err error) {
 // mayReplaceDetails reports whether a new copy would lose nothing, such as the lead's note. Either this computer can read
 // the last one, or that was erased and the guest's details have been entered again.
 func (p *Pairing) mayReplaceDetails(v View, a *Arrival, shared map[Field]string) (bool, error) {
-	index, ok := HelpIndexOf(v).(storeparts.Erasures[Ref])
-	if !ok || len(shared) > 0 || a.Erased || a.changes <= p.brief.changes {
+	if len(shared) > 0 || a.Erased || a.changes <= p.brief.changes {
 		return len(shared) > 0, nil
 	}
-	return index.WasErased(p.NamesIn())
+	return v.Index().WasErased(p.NamesIn())
 }
 
 // forVolunteer returns what a volunteer reads of the arrival, with the lead's note to them.

@@ -14,11 +14,7 @@ type MailDomains struct {
 
 // MailDomainsOf returns an organisation's newest choice.
 func MailDomainsOf(v View, org string) (d MailDomains, _ error) {
-	source, ok := ViewAs[StatementView](v)
-	if !ok {
-		return d, nil
-	}
-	all, err := source.Statements(MailDomainsSet{}.Kind())
+	all, err := v.Statements(MailDomainsSet{}.Kind())
 	for _, s := range all {
 		if f, ok := s.Fact.(*MailDomainsSet); ok && v.System().statesFor(f.Org, org, DateOf(v.Now())) {
 			d = MailDomains{strings.Fields(s.Text), s.Ref}

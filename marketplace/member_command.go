@@ -64,7 +64,7 @@ func (c InvitePerson) again(v View, name string) ([]Draft, error) {
 	if p == nil || err != nil {
 		return nil, err
 	}
-	if err := mayInvite(v, p); err != nil {
+	if err := v.Index().Safeguards().MayInvite(v, p); err != nil {
 		return nil, err
 	}
 	drafts := []Draft{{Subject: sys.ID, Fact: &MemberInvited{Person: p.ID, Org: c.Org, Roles: c.Roles, Key: c.Key, Until: c.Until}}}
@@ -83,7 +83,7 @@ func (s *System) expected(v View, name, org string) (found *Person, err error) {
 	for _, i := range s.Invitations {
 		had[i.Person] = had[i.Person] || len(i.Uses) > 0
 	}
-	merges, err := MergesOf(v)
+	merges, err := v.Index().Merges()
 	if err != nil {
 		return nil, err
 	}
@@ -124,18 +124,11 @@ func (c InvitePerson) anotherDevice(v View) ([]Draft, error) {
 	case c.Key == [32]byte{}:
 		return nil, Errorf(Invalid, "This person is already a member. To add another computer for them, create a new invitation.")
 	}
-	if err := mayInvite(v, p); err != nil {
+	if err := v.Index().Safeguards().MayInvite(v, p); err != nil {
 		return nil, err
 	}
 	drafts := []Draft{{Subject: v.System().ID, Fact: &MemberInvited{Person: p.ID, Org: p.Org, Roles: p.Roles, Key: c.Key, Until: c.Until}}}
 	return append(drafts, v.System().trustAgain(p.ID, c.Found)...), nil
-}
-
-func mayInvite(v View, p *Person) error {
-	if history, ok := historyOf(v); ok {
-		return history.MayInvite(v, p)
-	}
-	return nil
 }
 
 // trustAgain marks the removals of a person's devices as trusted, so that their unshared work counts once they rejoin.

@@ -57,16 +57,6 @@ func (d ContactDetails) phoneRemoved() bool { return d.PhoneIn.IsZero() && d.Pho
 // Mail reports whether the member has an email address and accepts emails.
 func (d ContactDetails) Mail() bool { return !d.EmailIn.IsZero() && !d.MailOff }
 
-// PeopleIndex finds the records of a member. A [HelpIndex] may implement it.
-type PeopleIndex interface {
-	// Contacts returns the statements of kind member.contact for a person, oldest first.
-	Contacts(person ID) ([]*Entry, error)
-	// HomesOf returns the homes that a person hosts or owns, in the order of their ids.
-	HomesOf(person ID) ([]ID, error)
-	// Addresses returns where to read the addresses of a person's homes and of those without a host, by home.
-	Addresses(host ID) ([]AddressEntry, error)
-}
-
 // ContactChoicesOf is [ContactOf] without Email and Phone. It decrypts nothing.
 func ContactChoicesOf(v View, person ID) (ContactDetails, error) {
 	return replayContact(v, person, func(*Entry) (bool, error) { return true, nil })
@@ -77,11 +67,10 @@ func replayContact(v View, person ID, wanted func(*Entry) (bool, error)) (Contac
 	sys := v.System()
 	p := sys.Persons[person]
 	d := ContactDetails{Person: person, LeadsAnswer: p != nil && !p.present}
-	index, ok := HelpIndexOf(v).(PeopleIndex)
-	if !ok || p == nil {
+	if p == nil {
 		return d, nil
 	}
-	all, err := index.Contacts(person)
+	all, err := v.Index().Contacts(person)
 	for _, e := range all {
 		f, ok := e.Fact.(*MemberContact)
 		writer := sys.Devices[e.Ref.Device]

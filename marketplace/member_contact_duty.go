@@ -7,12 +7,11 @@ import (
 
 // ContactDuties returns what this device must write so that a member gives their details only once. rooms are theirs.
 func ContactDuties(v View, person ID, rooms []ID) ([]Draft, error) {
-	index, ok := HelpIndexOf(v).(PeopleIndex)
 	p, err := managedMember(v, person)
-	if !ok || err != nil || v.System().HasLeft(person, 0) {
+	if err != nil || v.System().HasLeft(person, 0) {
 		return nil, nil
 	}
-	history, err := index.Contacts(person)
+	history, err := v.Index().Contacts(person)
 	if err != nil {
 		return nil, err
 	}
@@ -169,11 +168,10 @@ func copiesOf(v View, p *Person, history []*Entry, of Ref) (copies []Ref) {
 // openContact reads a statement of a member's details or, on their own device, a copy of it.
 func openContact(v View, person ID, in Ref) (map[Field]string, error) {
 	fields, err := v.Opened(in)
-	index, ok := HelpIndexOf(v).(PeopleIndex)
-	if err != nil || len(fields) > 0 || !ok || person != v.Actor().Person {
+	if err != nil || len(fields) > 0 || person != v.Actor().Person {
 		return fields, err
 	}
-	history, err := index.Contacts(person)
+	history, err := v.Index().Contacts(person)
 	for _, ref := range copiesOf(v, v.System().Persons[person], history, in) {
 		if fields, err = v.Opened(ref); err != nil || len(fields) > 0 {
 			break

@@ -8,8 +8,6 @@ import (
 	"strings"
 
 	"settle.example/settle/marketplace/written"
-
-	"settle.example/settle/marketplace/internal/storeparts"
 )
 
 // ErasePerson erases a member's name, contact details, addresses, messages, photos and the texts of their rooms and
@@ -23,7 +21,7 @@ type ErasePerson struct {
 // Decide implements [Command].
 func (c ErasePerson) Decide(v View) ([]Draft, error) {
 	actor := v.Actor()
-	merges, err := MergesOf(v)
+	merges, err := v.Index().Merges()
 	if err != nil {
 		return nil, err
 	}
@@ -87,11 +85,10 @@ func (m *MemberRecords) refuseWhileReliedOn(now Instant) error {
 
 // refuseWhileOwed gives no amount, which could tell a host of an early departure. It lets an erasure that has begun finish.
 func (m *MemberRecords) refuseWhileOwed(v View) error {
-	index, ok := HelpIndexOf(v).(storeparts.Rent[ID, Date])
-	if !ok || m.Erased != 0 {
+	if m.Erased != 0 {
 		return nil
 	}
-	month, err := index.UnsentRent(m.Person.ID)
+	month, err := v.Index().UnsentRent(m.Person.ID)
 	if err != nil || month.IsZero() {
 		return err
 	}
@@ -132,11 +129,10 @@ func (m *MemberRecords) isNeededByOthers(v View, e *Entry) (bool, error) {
 	case *BookingWayIn:
 		booking = f.Booking
 	case *HomeAdded, *HomeChanged:
-		index, ok := HelpIndexOf(v).(MemberIndex)
-		if !ok || slices.ContainsFunc(m.Homes, func(h *Home) bool { return h.ID == e.Subject && !h.Facts.Host.IsZero() }) {
+		if slices.ContainsFunc(m.Homes, func(h *Home) bool { return h.ID == e.Subject && !h.Facts.Host.IsZero() }) {
 			return false, nil
 		}
-		hosts, err := index.HostsIn(e.Subject)
+		hosts, err := v.Index().HostsIn(e.Subject)
 		return slices.ContainsFunc(hosts, func(host ID) bool { return host != m.Person.ID }), err
 	}
 	return slices.ContainsFunc(m.Rooms, func(r *Room) bool {
@@ -255,7 +251,7 @@ type ErasedMember struct {
 
 // ErasedMembers returns the erased members, with the traces that this computer can read.
 func ErasedMembers(v View) (all []ErasedMember, _ error) {
-	marks, err := erasuresOf(v, ID{})
+	marks, err := v.Index().Erasures(ID{})
 	for _, e := range marks {
 		f, ok := e.Fact.(*MemberErased)
 		if !ok || v.System().Persons[f.Person] == nil {
@@ -264,7 +260,7 @@ func ErasedMembers(v View) (all []ErasedMember, _ error) {
 		m := MemberRecords{Person: v.System().Persons[f.Person]}
 		fields, err := v.Opened(e.Ref)
 		if err == nil {
-			err = m.readRooms(v, nil)
+			err = m.readRooms(v)
 		}
 		if err != nil {
 			return nil, err

@@ -13,19 +13,6 @@ type Merges struct {
 	duplicates map[ID][]ID   // by the record that stays
 }
 
-// MergeIndex is a [HelpIndex] that knows which members have been merged.
-type MergeIndex interface {
-	Merges() (Merges, error)
-}
-
-// MergesOf returns the merges in force.
-func MergesOf(v View) (Merges, error) {
-	if index, ok := HelpIndexOf(v).(MergeIndex); ok {
-		return index.Merges()
-	}
-	return Merges{}, nil
-}
-
 // MergesIn replays the statements of kind member.merged, oldest first. One about someone who has had a computer does not
 // count, even if they joined later: nobody can take over such a member.
 func MergesIn(sys *System, statements []*Entry) Merges {
@@ -95,7 +82,7 @@ type DuplicateRecord struct {
 
 // withoutDuplicates folds the names and email addresses of merged records into the ones that stay.
 func withoutDuplicates(v View, all []KnownMember) ([]KnownMember, error) {
-	merges, err := MergesOf(v)
+	merges, err := v.Index().Merges()
 	if err != nil || len(merges.said) == 0 {
 		return all, err
 	}
@@ -116,7 +103,7 @@ func withoutDuplicates(v View, all []KnownMember) ([]KnownMember, error) {
 // forDuplicates makes a member's merged records leave, return or change organisation with them, because those records
 // still hold offers of help.
 func (c ChangeRoles) forDuplicates(v View) (drafts []Draft, _ error) {
-	merges, err := MergesOf(v)
+	merges, err := v.Index().Merges()
 	for _, id := range merges.Duplicates(c.Person) {
 		p := v.System().Persons[id]
 		roles := c.Roles & ImportedRoles
@@ -145,13 +132,13 @@ func (c RevokeDevice) forDuplicates(v View, person ID) ([]Draft, error) {
 }
 
 // addProfilesOf adds what a volunteer's merged records said, until the profile is next saved.
-func (w *Volunteer) addProfilesOf(v View, index HelpIndex, merges Merges) error {
+func (w *Volunteer) addProfilesOf(v View, merges Merges) error {
 	for _, id := range merges.Duplicates(w.Person) {
 		if w.described.Clock > merges.Since(id) {
 			continue
 		}
 		other := Volunteer{Person: id}
-		if err := other.readProfile(v, index); err != nil {
+		if err := other.readProfile(v); err != nil {
 			return err
 		}
 		if len(other.Away) > 0 {
@@ -167,7 +154,7 @@ func (w *Volunteer) addProfilesOf(v View, index HelpIndex, merges Merges) error 
 
 // dropDuplicatesDetails stops a row for a merged record from replacing the details of the record that was kept.
 func (c *SetContact) dropDuplicatesDetails(v View) error {
-	merges, err := MergesOf(v)
+	merges, err := v.Index().Merges()
 	for _, id := range merges.Duplicates(c.Person) {
 		was, err := ContactOf(v, id)
 		if err != nil {

@@ -5,18 +5,6 @@ import (
 	"slices"
 )
 
-// MemberIndex finds what is held about a member. A [HelpIndex] may implement it.
-type MemberIndex interface {
-	// Erasures returns the statements of kind member.erased for a person, or all of them for zero, oldest first.
-	Erasures(person ID) ([]*Entry, error)
-	// RoomsOf returns the rooms that a person hosts or that leads manage for them, in the order of their ids.
-	RoomsOf(person ID) ([]ID, error)
-	// HostsIn returns whose rooms are in a home, apart from retired ones. Zero stands for a room without a host.
-	HostsIn(home ID) ([]ID, error)
-	// NoticesTo returns the statements of kinds notice.given and notice.unanswered for a person, oldest first.
-	NoticesTo(person ID) ([]*Entry, error)
-}
-
 // MemberRecords is everything that belongs to one member.
 type MemberRecords struct {
 	Person *Person
@@ -43,7 +31,7 @@ func RecordsOfMember(v View, person ID) (*MemberRecords, error) {
 	if err != nil {
 		return nil, err
 	}
-	merges, err := MergesOf(v)
+	merges, err := v.Index().Merges()
 	if err != nil {
 		return nil, err
 	}
@@ -54,48 +42,27 @@ func RecordsOfMember(v View, person ID) (*MemberRecords, error) {
 		}
 		m.Duplicates, parts = append(m.Duplicates, v.System().Persons[id]), append(parts, more...)
 	}
-	for _, read := range []func(View, []*Entry) error{m.readErasure, m.readRooms, m.readHomes, m.readOffers, m.readEntries} {
-		if err := read(v, parts); err != nil {
-			return nil, err
-		}
+	if err := cmp.Or(m.readErasure(v), m.readRooms(v), m.readOffers(v)); err != nil {
+		return nil, err
+	}
+	if err := cmp.Or(m.readHomes(v, parts), m.readEntries(v, parts)); err != nil {
+		return nil, err
 	}
 	slices.SortFunc(m.Entries, func(x, y *Entry) int { return cmp.Or(cmp.Compare(x.Clock, y.Clock), x.Ref.Compare(y.Ref)) })
 	m.Entries = slices.CompactFunc(m.Entries, func(x, y *Entry) bool { return x.Ref == y.Ref })
 	return m, nil
 }
 
-func erasuresOf(v View, person ID) ([]*Entry, error) {
-	if index, ok := HelpIndexOf(v).(MemberIndex); ok {
-		return index.Erasures(person)
-	}
-	return nil, nil
-}
-
-func (m *MemberRecords) readErasure(v View, _ []*Entry) error {
-	marks, err := erasuresOf(v, m.Person.ID)
+func (m *MemberRecords) readErasure(v View) error {
+	marks, err := v.Index().Erasures(m.Person.ID)
 	if len(marks) > 0 {
 		m.Erased = marks[0].Clock
 	}
 	return err
 }
 
-// subjectsIn returns the records in which entries of one type were written. It stands in where a view has no index.
-func subjectsIn[F Fact](entries []*Entry) (ids []ID) {
-	for _, e := range entries {
-		if _, ok := e.Fact.(F); ok {
-			ids = append(ids, e.Subject)
-		}
-	}
-	return ids
-}
-
-func (m *MemberRecords) readRooms(v View, parts []*Entry) (err error) {
-	ids := subjectsIn[*RoomListed](parts)
-	if index, ok := HelpIndexOf(v).(MemberIndex); ok {
-		if ids, err = index.RoomsOf(m.Person.ID); err != nil {
-			return err
-		}
-	}
+func (m *MemberRecords) readRooms(v View) error {
+	ids, err := v.Index().RoomsOf(m.Person.ID)
 	for _, id := range ids {
 		r, err := v.Room(id)
 		if err != nil {
@@ -103,7 +70,7 @@ func (m *MemberRecords) readRooms(v View, parts []*Entry) (err error) {
 		}
 		m.Rooms = append(m.Rooms, r)
 	}
-	return nil
+	return err
 }
 
 // readHomes includes a home in which a room was imported before its host was known.
@@ -112,7 +79,7 @@ func (m *MemberRecords) readHomes(v View, parts []*Entry) error {
 	if err != nil {
 		return err
 	}
-	ids := subjectsIn[*HomeAdded](parts)
+	var ids []ID
 	for _, h := range own {
 		ids = append(ids, h.ID)
 	}
@@ -121,6 +88,8 @@ func (m *MemberRecords) readHomes(v View, parts []*Entry) error {
 	}
 	for _, e := range parts {
 		switch f := e.Fact.(type) {
+		case *HomeAdded:
+			ids = append(ids, e.Subject)
 		case *RoomListed:
 			ids = append(ids, f.Facts.Home)
 		case *RoomChanged:
@@ -152,17 +121,12 @@ func (m *MemberRecords) livesIn(v View, h *Home) (bool, error) {
 	if h.Owner.IsZero() || h.Owner == m.Person.ID {
 		return true, nil
 	}
-	marks, err := erasuresOf(v, h.Owner) // its address was kept for this member's rooms
+	marks, err := v.Index().Erasures(h.Owner) // its address was kept for this member's rooms
 	return len(marks) > 0, err
 }
 
-func (m *MemberRecords) readOffers(v View, parts []*Entry) (err error) {
-	ids := append(subjectsIn[*OfferMade](parts), subjectsIn[*OfferMadeV2](parts)...)
-	if index := HelpIndexOf(v); index != nil {
-		if ids, err = index.OffersBy(m.Person.ID); err != nil {
-			return err
-		}
-	}
+func (m *MemberRecords) readOffers(v View) error {
+	ids, err := v.Index().OffersBy(m.Person.ID)
 	for _, id := range ids {
 		o, err := v.Offer(id)
 		if err != nil {
@@ -170,7 +134,7 @@ func (m *MemberRecords) readOffers(v View, parts []*Entry) (err error) {
 		}
 		m.Offers = append(m.Offers, o)
 	}
-	return nil
+	return err
 }
 
 func (m *MemberRecords) readEntries(v View, parts []*Entry) error {

@@ -26,26 +26,13 @@ func (m *UnreadMessage) IsFor(person ID, orgs []string) bool {
 	return person != m.Host && (person == m.Lead || slices.Contains(orgs, m.Org)) // a host can also be a lead
 }
 
-// MessageIndex finds unread messages. A [HelpIndex] may implement it.
-type MessageIndex interface {
-	// UnreadMessages returns those of one booking, oldest first.
-	UnreadMessages(booking ID) ([]UnreadMessage, error)
-}
-
-func unreadMessages(v View, booking ID) ([]UnreadMessage, error) {
-	if index, ok := HelpIndexOf(v).(MessageIndex); ok {
-		return index.UnreadMessages(booking)
-	}
-	return nil, nil
-}
-
 // ReadMessages records that the user has seen a booking's messages. It leaves out any that this computer cannot open.
 // A lead who only looks at a colleague's booking does not take the message away from that colleague.
 type ReadMessages struct{ Booking ID }
 
 // Decide implements [Command].
 func (c ReadMessages) Decide(v View) (drafts []Draft, _ error) {
-	unread, err := unreadMessages(v, c.Booking)
+	unread, err := v.Index().UnreadMessages(c.Booking)
 	if err != nil || len(unread) == 0 {
 		return nil, err
 	}
@@ -89,7 +76,7 @@ func announce(v View, booking ID) (drafts []Draft, _ error) {
 	if err != nil {
 		return nil, unlessMissing(err)
 	}
-	unread, err := unreadMessages(v, booking)
+	unread, err := v.Index().UnreadMessages(booking)
 	if err != nil {
 		return nil, err
 	}

@@ -164,9 +164,6 @@ func (r *Room) Cautions(v View, b *Booking) ([]string, error) {
 		all = append(all, "The host has chosen to answer requests themselves, and has not accepted this one yet. "+
 			"Ask them to accept it in Settle, so that their address is shared.")
 	}
-	if guards, ok := safeguardsOf(v); ok {
-		more, err := guards.ConfirmCautions(v, r, b)
-		return append(all, more...), err
-	}
-	return all, nil
+	more, err := v.Index().Safeguards().ConfirmCautions(v, r, b)
+	return append(all, more...), err
 }

@@ -52,7 +52,7 @@ func (o *Offer) newNumbersDue(v View) (due []Draft, _ error) {
 	if len(given) == 0 || !o.MayChange(v.System(), v.Actor(), DateOf(v.Now())) {
 		return nil, nil
 	}
-	merges, err := MergesOf(v)
+	merges, err := v.Index().Merges()
 	if err != nil {
 		return nil, err
 	}

@@ -52,8 +52,7 @@ func mayPhoneAbout(v View, agreement ID) error {
 // copyForNode returns the copy that the member's node needs, and the entry that already holds it, if any.
 func (d ContactDetails) copyForNode(v View) (want *AddressCopied, held Ref, err error) {
 	sys, today := v.System(), DateOf(v.Now())
-	index, ok := HelpIndexOf(v).(PeopleIndex)
-	if !ok || !d.Mail() {
+	if !d.Mail() {
 		return nil, held, nil
 	}
 	org := sys.Persons[d.Person].Org
@@ -61,7 +60,7 @@ func (d ContactDetails) copyForNode(v View) (want *AddressCopied, held Ref, err 
 	if !node.Active {
 		return nil, held, nil
 	}
-	all, err := index.Contacts(d.Person)
+	all, err := v.Index().Contacts(d.Person)
 	if i := slices.IndexFunc(all, func(e *Entry) bool {
 		f, ok := e.Fact.(*AddressCopied)
 		return ok && f.Of == d.EmailIn && f.Node == node.Device && sys.statesFor(f.Org, org, today)

@@ -356,7 +356,7 @@ func (c ImportOffer) Decide(v View) ([]Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	merges, err := MergesOf(v)
+	merges, err := v.Index().Merges()
 	if merges.Kept(c.Facts.Volunteer) == merges.Kept(o.Facts.Volunteer) {
 		c.Facts.Volunteer = o.Facts.Volunteer
 	}

@@ -25,11 +25,7 @@ type AwaitedVolunteer struct {
 
 // AwaitedVolunteers returns those at the organisations that the actor acts for, if this computer can read their details.
 func AwaitedVolunteers(v View) (all []AwaitedVolunteer, _ error) {
-	sv, ok := ViewAs[StatementView](v)
-	if !ok {
-		return nil, nil
-	}
-	statements, err := sv.Statements(HostAwaited{}.Kind())
+	statements, err := v.Statements(HostAwaited{}.Kind())
 	for _, s := range statements {
 		f, ok := s.Fact.(*HostAwaited)
 		if !ok || !f.Room.IsZero() || !v.System().actsFor(v.Actor(), f.Org, DateOf(v.Now())) {

@@ -173,7 +173,7 @@ func usualPhone(v View, pairing ID) (string, error) {
 	if given, err := ReadPairingDetails(v.Opened, p.DetailsIn()); err != nil || given.VolunteerPhone != "" {
 		return "", err
 	}
-	merges, err := MergesOf(v)
+	merges, err := v.Index().Merges()
 	if err != nil {
 		return "", err
 	}
@@ -256,7 +256,7 @@ func (c NoteWishToMove) Decide(v View) ([]Draft, error) {
 		return nil, Errorf(Refused, "You can only record this for someone you are supporting. "+
 			"Contact your colleague’s recruitment lead instead.")
 	}
-	hosts, err := hostsOf(v, p.Facts.Arrival)
+	hosts, err := HostsOf(v, p.Facts.Arrival)
 	if err != nil {
 		return nil, err
 	}
@@ -313,9 +313,9 @@ func RoomOf(v View, arrival ID, night Date) (*Room, error) {
 	return nil, nil
 }
 
-// hostsOf returns the members with whom an arrival may be staying, or is going to stay. A guest can stay on after their
+// HostsOf returns the members with whom an arrival may be staying, or is going to stay. A guest can stay on after their
 // dates, and has two bookings for a while when they move.
-func hostsOf(v View, arrival ID) (hosts []ID, _ error) {
+func HostsOf(v View, arrival ID) (hosts []ID, _ error) {
 	today := DateOf(v.Now())
 	for _, nights := range []Range{{today - UsualNights, today}, {today - 1, today}, {today, today + 1}, {today, today + JourneyLasts}} {
 		var booking ID

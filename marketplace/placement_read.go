@@ -5,12 +5,12 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/fit"
-	"settle.example/settle/marketplace/internal/storeparts"
 )
 
 // ReadParty returns the party of some arrivals, with their needs as far as this computer can read them.
 func ReadParty(v View, arrivals []ID) (Party, error) {
 	guests := make([]*ArrivalRow, len(arrivals))
+	guards := v.Index().Safeguards()
 	for i, id := range arrivals {
 		guests[i] = &ArrivalRow{Arrival: id}
 		a, err := v.Arrival(id)
@@ -26,13 +26,11 @@ func ReadParty(v View, arrivals []ID) (Party, error) {
 		}
 		guests[i].Needs, guests[i].Personal = a.Facts.Unsealed(opened).Needs, PersonalOf(opened)
 		guests[i].Org, guests[i].Site = a.Facts.Org, a.Facts.Site
-		if history, ok := historyOf(v); ok {
-			if guests[i].Traceable, err = history.Traceable(v, id); err != nil {
-				return Party{}, err
-			}
-			if guests[i].Reported, err = history.Reported(v, id); err != nil {
-				return Party{}, err
-			}
+		if guests[i].Traceable, err = guards.Traceable(v, id); err != nil {
+			return Party{}, err
+		}
+		if guests[i].Reported, err = guards.Reported(v, id); err != nil {
+			return Party{}, err
 		}
 	}
 	return PartyOf(guests...), nil
@@ -75,16 +73,16 @@ func (p *Placement) read(v View, asked fit.Findings) (err error) {
 		p.Avoided, err = p.Room.avoidedBy(v)
 	}
 	if err == nil && asked.Has(fit.HostAway) {
-		p.AwayUntil, err = p.Room.awayUntil(v)
+		p.AwayUntil, err = v.Index().HostAwayUntil(p.Room)
 	}
 	if err == nil && asked.Has(fit.DaysAway) {
 		p.DaysAway, err = DaysAwayOf(v, p.Room.HostPerson())
 	}
 	if err == nil && asked.Has(fit.MaybeSameBed) {
-		p.MaybeTaken, err = p.Room.maybeTaken(v)
+		p.MaybeTaken, err = v.Index().MaybeTaken(p.Room.ID, p.Room.HostPerson())
 	}
 	if err == nil && asked.Has(fit.Untold) {
-		p.Untold, err = p.Room.untold(v)
+		p.Untold, err = v.Index().Untold(p.Room)
 	}
 	if err == nil && asked.Has(fit.SameBed) {
 		err = p.readTwins(v)
@@ -96,7 +94,7 @@ func (p *Placement) read(v View, asked fit.Findings) (err error) {
 }
 
 func (p *Placement) readWorkplaces(v View) error {
-	ref, err := referenceOf(v)
+	ref, err := v.Index().Reference()
 	if err == nil {
 		p.Party.Locate(ref)
 	}
@@ -114,51 +112,9 @@ func (p *Placement) readTwins(v View) error {
 	return err
 }
 
-// safetyHistory is [Safeguards] that know what has happened to guests.
-type safetyHistory interface {
-	Avoided(v View) (map[ID][]ID, error)
-	Traceable(v View, guest ID) (bool, error)
-	Reported(v View, guest ID) (bool, error)
-	LastIncidents(v View) (map[ID]Instant, error)
-	MayInvite(v View, p *Person) error
-	KeptFromGuests(v View) []ID
-	BooksLate(v View, guests []ID, nights Range) (bool, error)
-}
-
-func historyOf(v View) (safetyHistory, bool) {
-	guards, _ := safeguardsOf(v)
-	history, ok := guards.(safetyHistory)
-	return history, ok
-}
-
-func booksLate(v View, guests []ID, nights Range) (bool, error) {
-	if history, ok := historyOf(v); ok {
-		return history.BooksLate(v, guests, nights)
-	}
-	return false, nil
-}
-
 func (r *Room) avoidedBy(v View) ([]ID, error) {
-	incidents, ok := historyOf(v)
-	if !ok {
-		return nil, nil
-	}
-	avoided, err := incidents.Avoided(v)
+	avoided, err := v.Index().Safeguards().Avoided(v)
 	return slices.Concat(avoided[r.HostPerson()], avoided[r.ID]), err
-}
-
-func (r *Room) awayUntil(v View) (Date, error) {
-	if index, ok := HelpIndexOf(v).(storeparts.Absences[Room, Date]); ok {
-		return index.HostAwayUntil(r)
-	}
-	return r.HostAwayUntil(), nil
-}
-
-func (r *Room) maybeTaken(v View) ([]Range, error) {
-	if index, ok := HelpIndexOf(v).(storeparts.Doubts[ID, Range]); ok {
-		return index.MaybeTaken(r.ID, r.HostPerson())
-	}
-	return nil, nil
 }
 
 func (p *Placement) readLodgers(v View) error {

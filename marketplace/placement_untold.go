@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/fit"
-	"settle.example/settle/marketplace/internal/storeparts"
 )
 
 // UntoldNights are those that a guest gave up by leaving early, while the host has not been told. Asking for them would
@@ -22,13 +21,6 @@ func (p *Placement) Reveals() (bookings []ID) {
 		}
 	}
 	return bookings
-}
-
-func (r *Room) untold(v View) ([]UntoldNights, error) {
-	if index, ok := HelpIndexOf(v).(storeparts.Departures[Room, UntoldNights]); ok {
-		return index.Untold(r)
-	}
-	return nil, nil
 }
 
 // Reveals is [Placement.Reveals] for someone who has chosen the room. It is empty for its host, who would otherwise learn

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/fit"
-	"settle.example/settle/marketplace/internal/storeparts"
 )
 
 // A request can replace a booking. In another room, that is a planned move. In the same room, it is how a guest's new
@@ -21,7 +20,7 @@ func (b *Booking) replaced(v View) (*Booking, error) {
 }
 
 func (b *Booking) requestedInsteadOf(v View) (*Booking, error) {
-	links, err := linksTo(v, MovePlanned{}.Kind(), b.ID)
+	links, err := v.Index().Links(MovePlanned{}.Kind(), b.ID)
 	for _, e := range links {
 		if f := e.Fact.(*MovePlanned); f.Booking == b.ID && f.Org == b.Facts.GuestOrg {
 			_, old, err := bookingOf(v, f.Instead)
@@ -73,9 +72,7 @@ func (b *Booking) MovesFrom(v View) (ID, error) {
 
 // finish saves all the steps of a move, or none.
 func (c MoveBooking) finish(v View) ([]Draft, error) {
-	if preview, ok := ViewAs[storeparts.Preview[PastView]](v); ok {
-		v = preview.WithPast()
-	}
+	v = withPast(v)
 	_, old, err := bookingOf(v, c.Booking)
 	if err != nil {
 		return nil, err

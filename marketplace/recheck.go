@@ -119,11 +119,7 @@ func (p *Placement) seenBefore(v View, b *Booking, incident Instant) (fit.Findin
 }
 
 func lastIncident(v View, guests []ID) (last Instant, _ error) {
-	history, ok := historyOf(v)
-	if !ok {
-		return 0, nil
-	}
-	times, err := history.LastIncidents(v)
+	times, err := v.Index().Safeguards().LastIncidents(v)
 	for _, guest := range guests {
 		last = max(last, times[guest])
 	}
@@ -263,11 +259,10 @@ func (h *Helping) objection(code helpfit.Findings) Objection {
 // unaccepted leaves out what a lead has accepted, at the trust that made the agreement or at a guest's present one. The
 // gravest objection comes first.
 func unaccepted(v View, agreement ID, agreedBy string, guests []ID, all []Objection) ([]Objection, error) {
-	store, ok := ViewAs[StatementView](v)
-	if !ok || len(all) == 0 {
+	if len(all) == 0 {
 		return all, nil
 	}
-	statements, err := store.Statements(ObjectionsAccepted{}.Kind())
+	statements, err := v.Statements(ObjectionsAccepted{}.Kind())
 	for _, s := range statements {
 		f, ok := s.Fact.(*ObjectionsAccepted)
 		if ok && f.About == agreement && slices.Contains(trustsOf(v, agreedBy, guests), f.Org) {

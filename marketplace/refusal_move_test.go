@@ -22,7 +22,7 @@ type whileUntold struct {
 }
 
 func (c whileUntold) Decide(v m.View) ([]m.Draft, error) {
-	return c.Command.Decide(untoldView{v, untoldIndex{m.HelpIndexOf(v), c.nights}})
+	return c.Command.Decide(untoldView{v, untoldIndex{v.Index(), c.nights}})
 }
 
 type untoldView struct {
@@ -30,11 +30,11 @@ type untoldView struct {
 	index untoldIndex
 }
 
-func (v untoldView) Unwrap() m.View         { return v.View }
-func (v untoldView) HelpIndex() m.HelpIndex { return v.index }
+func (v untoldView) Unwrap() m.View { return v.View }
+func (v untoldView) Index() m.Index { return v.index }
 
 type untoldIndex struct {
-	m.HelpIndex
+	m.Index
 	nights m.UntoldNights
 }
 

@@ -101,12 +101,12 @@ type owingView struct {
 
 func (v owingView) Unwrap() m.View { return v.View }
 
-func (v owingView) HelpIndex() m.HelpIndex {
-	return owingIndex{m.HelpIndexOf(v.View), v.unsent}
+func (v owingView) Index() m.Index {
+	return owingIndex{v.View.Index(), v.unsent}
 }
 
 type owingIndex struct {
-	m.HelpIndex
+	m.Index
 	unsent m.Date
 }
 

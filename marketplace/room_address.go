@@ -100,11 +100,7 @@ func (b *batchView) homesAt(key string) (found []ID, err error) {
 
 func homesByAddress(v View) (map[string][]ID, error) {
 	all := map[string][]ID{}
-	index, ok := HelpIndexOf(v).(PeopleIndex)
-	if !ok {
-		return all, nil
-	}
-	addresses, err := index.Addresses(v.Actor().Person)
+	addresses, err := v.Index().Addresses(v.Actor().Person)
 	for _, a := range addresses {
 		fields, err := v.Opened(a.In)
 		if err != nil {

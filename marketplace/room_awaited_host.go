@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace/internal/storeparts"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -115,11 +114,7 @@ func (c AddAwaitedHost) Decide(v View) ([]Draft, error) {
 // yieldToListed ends the room if a colleague imported the same offer under another key. Rooms with one key are left to
 // their creators, or both could be retired at once.
 func (r *Room) yieldToListed(v View, host ID) ([]Draft, error) {
-	index, ok := HelpIndexOf(v).(storeparts.Rooms[ID])
-	if !ok {
-		return nil, nil
-	}
-	rooms, err := index.RoomsOf(host)
+	rooms, err := v.Index().RoomsOf(host)
 	for _, id := range rooms {
 		listed, err := v.Room(id)
 		if err != nil {

@@ -115,7 +115,7 @@ func (c *ChangeRoom) takeSealed(v View, r, other *Room, choices *differ.Choices)
 }
 
 func (r *Room) takeCommutes(v View, other *Room, choices *differ.Choices) (drafts []Draft, _ error) {
-	ref, err := referenceOf(v)
+	ref, err := v.Index().Reference()
 	if err != nil || r.Facts.Outcode != other.Facts.Outcode {
 		return nil, err
 	}

@@ -68,7 +68,7 @@ func (r *Room) refuseWhileBooked(v View) error {
 		if !hasNightsLeft || !b.StateAt(now).In(StateAccepted, StateConfirmed, StateArrived, StateConflict) {
 			continue
 		}
-		names, err := b.CurrentNames(v)
+		names, err := v.Index().GuestNames(b)
 		if err != nil {
 			return err
 		}

@@ -125,11 +125,7 @@ func joinedAt(v View) (at Clock, _ error) {
 
 // HomesOf returns the homes that a member hosts or that leads manage for them.
 func HomesOf(v View, person ID) ([]*Home, error) {
-	index, ok := HelpIndexOf(v).(PeopleIndex)
-	if !ok {
-		return nil, nil
-	}
-	ids, err := index.HomesOf(person)
+	ids, err := v.Index().HomesOf(person)
 	homes := make([]*Home, len(ids))
 	for i, id := range ids {
 		if homes[i], err = v.Home(id); err != nil {

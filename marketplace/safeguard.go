@@ -49,7 +49,7 @@ func (c Clearance) refusal() error {
 	return Errorf(Refused, "%s", c.Warning())
 }
 
-// Safeguards lets commands apply the rules of package safety. A [HelpIndex] provides them with a method of that name.
+// Safeguards lets commands apply the rules of package safety, which imports this one.
 type Safeguards interface {
 	RoomClearance(v View, r *Room) (Clearance, error)
 	OfferClearance(v View, o *Offer) (Clearance, error)
@@ -57,36 +57,25 @@ type Safeguards interface {
 	ConfirmCautions(v View, r *Room, b *Booking) ([]string, error)
 	// Resembles compares someone who is only known by a name and number with the people who are stopped.
 	Resembles(v View, name, phone string) ([]string, error)
+
+	// These know what has happened to guests. Package safety describes each.
+	Avoided(v View) (map[ID][]ID, error)
+	Traceable(v View, guest ID) (bool, error)
+	Reported(v View, guest ID) (bool, error)
+	LastIncidents(v View) (map[ID]Instant, error)
+	MayInvite(v View, p *Person) error
+	KeptFromGuests(v View) []ID
+	BooksLate(v View, guests []ID, nights Range) (bool, error)
 }
 
-// SafeguardIndex is a [HelpIndex] that applies approvals and stops to commands.
-type SafeguardIndex interface {
-	Safeguards() Safeguards
-}
-
-// safeguardsOf fails only for a view that another program has implemented. The store's views have safeguards, and every
-// wrapper keeps them.
-func safeguardsOf(v View) (Safeguards, bool) {
-	if index, ok := HelpIndexOf(v).(SafeguardIndex); ok {
-		return index.Safeguards(), true
-	}
-	return nil, false
-}
-
-// Clearance returns whether guests may be placed in the room. It is zero if the view has no [Safeguards].
+// Clearance returns whether guests may be placed in the room.
 func (r *Room) Clearance(v View) (Clearance, error) {
-	if guards, ok := safeguardsOf(v); ok {
-		return guards.RoomClearance(v, r)
-	}
-	return Clearance{}, nil
+	return v.Index().Safeguards().RoomClearance(v, r)
 }
 
-// Clearance returns whether the volunteer may be asked. It is zero if the view has no [Safeguards].
+// Clearance returns whether the volunteer may be asked.
 func (o *Offer) Clearance(v View) (Clearance, error) {
-	if guards, ok := safeguardsOf(v); ok {
-		return guards.OfferClearance(v, o)
-	}
-	return Clearance{}, nil
+	return v.Index().Safeguards().OfferClearance(v, o)
 }
 
 func (o *Offer) refuseBarred(v View) error {
@@ -161,9 +150,6 @@ func (o *Offer) HideConcerns(sys *System, a Actor, on Date) {
 		}
 	}
 }
-
-// HostsOf returns the members with whom an arrival may be staying, or is going to stay.
-func HostsOf(v View, arrival ID) ([]ID, error) { return hostsOf(v, arrival) }
 
 // HideConcerns is [Room.HideConcerns] for an arrival.
 func (a *Arrival) HideConcerns(sys *System, reader Actor, on Date) {

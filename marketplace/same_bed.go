@@ -4,20 +4,11 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/marketplace/internal/storeparts"
 	"settle.example/settle/marketplace/written"
 )
 
 // Two listings of one bed keep their own bookings, because a booking cannot change rooms. They act as one calendar: each
 // refuses the other's nights, and the keeper of the listing on offer blocks them, which searches and older versions see.
-
-// linksTo returns the statements of a kind that name a record, oldest first.
-func linksTo(v View, kind string, record ID) ([]*Entry, error) {
-	if index, ok := HelpIndexOf(v).(storeparts.Links[ID, Entry]); ok {
-		return index.Links(kind, record)
-	}
-	return nil, nil
-}
 
 // otherListing is another listing of a room's bed.
 type otherListing struct {
@@ -26,7 +17,7 @@ type otherListing struct {
 }
 
 func (r *Room) twins(v View) (all []otherListing, _ error) {
-	links, err := linksTo(v, BedShared{}.Kind(), r.ID)
+	links, err := v.Index().Links(BedShared{}.Kind(), r.ID)
 	for _, e := range slices.Backward(links) {
 		f := e.Fact.(*BedShared)
 		kept, other := r, r

@@ -15,22 +15,12 @@ type Statement struct {
 	LastDay string // see [FieldLastDay]
 }
 
-// StatementView is a [View] that also reads statements. The store's is one.
-type StatementView interface {
-	View
-	// Statements returns all of one kind, oldest first.
-	Statements(kind string) ([]Statement, error)
-}
-
 // statementsFor checks that the actor may make a statement, and returns those of its kind so far.
 func statementsFor(v View, f statementFact) ([]Statement, error) {
 	if err := v.System().mayState(v.Actor(), f.owner(), DateOf(v.Now())); err != nil {
 		return nil, err
 	}
-	if sv, ok := ViewAs[StatementView](v); ok {
-		return sv.Statements(f.Kind())
-	}
-	return nil, nil
+	return v.Statements(f.Kind())
 }
 
 // mayState refuses an actor who may not make statements for an organisation, or for the whole system if org is empty.

@@ -242,14 +242,11 @@ func (c SetJourney) Decide(v View) ([]Draft, error) {
 	if !fact.valid(today) {
 		return nil, Errorf(Invalid, "You cannot change the steps for people who have already landed. Choose %s or a later date.", (today + 1).Long()).On("date")
 	}
-	if sv, ok := ViewAs[StatementView](v); ok {
-		chosen, err := sv.Statements(StepsChosen{}.Kind())
-		if err != nil {
-			return nil, err
-		}
-		all = slices.Concat(all, chosen)
+	chosen, err := v.Statements(StepsChosen{}.Kind())
+	if err != nil {
+		return nil, err
 	}
-	newest := StepsOf(v.System(), all, c.Org, MaxDate)
+	newest := StepsOf(v.System(), slices.Concat(all, chosen), c.Org, MaxDate)
 	next, err := newest.Revised(c.Steps)
 	if err != nil {
 		return nil, err

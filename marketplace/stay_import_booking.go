@@ -131,7 +131,7 @@ func (b *Booking) agreement(v View) (*StayAgreed, error) {
 }
 
 func (b *Booking) importedAgreement(v View) (*StayAgreed, error) {
-	links, err := linksTo(v, StayAgreed{}.Kind(), b.ID)
+	links, err := v.Index().Links(StayAgreed{}.Kind(), b.ID)
 	for _, e := range links {
 		if f := e.Fact.(*StayAgreed); f.Booking == b.ID && f.Org == b.Facts.GuestOrg {
 			return f, nil

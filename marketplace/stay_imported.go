@@ -25,13 +25,6 @@ func ImportedStays(all []Statement) (current []Statement) {
 	return current
 }
 
-func stayStatements(v View) ([]Statement, error) {
-	if source, ok := ViewAs[StatementView](v); ok {
-		return source.Statements(StayImported{}.Kind())
-	}
-	return nil, nil
-}
-
 // CountedStays is [ImportedStays] as reports count them. Each night keeps the date of the import that added it.
 func CountedStays(sys *System, all []Statement) (stays []Stay) {
 	known, late := map[importedStayID]Range{}, map[importedStayID][]LateNights{}
@@ -70,7 +63,7 @@ func (f *StayImported) Counted(sys *System, recorded Date) Stay {
 
 // refuseImported stops nights that came from a list from being recorded a second time.
 func (p *party) refuseImported(v View, nights Range) error {
-	all, err := stayStatements(v)
+	all, err := v.Statements(StayImported{}.Kind())
 	for _, s := range ImportedStays(all) {
 		if f := s.Fact.(*StayImported); f.Nights.Overlaps(nights) && p.includesAny(f.People) {
 			return Errorf(Invalid, "This guest’s stay from %s has already been imported. "+

@@ -33,11 +33,7 @@ func AffairsOf(v View) Affairs {
 	if !v.Actor().Roles.Has(RoleCoordinator) {
 		return all
 	}
-	history, ok := historyOf(v)
-	if !ok {
-		return all
-	}
-	if kept := history.KeptFromGuests(v); len(kept) > 0 {
+	if kept := v.Index().Safeguards().KeptFromGuests(v); len(kept) > 0 {
 		led, _ := sys.ledOrgs(today, kept)
 		all.Covered = slices.DeleteFunc(sys.codes(), func(code string) bool {
 			return led[sys.OrgOn(code, today)] || slices.Contains(all.Orgs, code)

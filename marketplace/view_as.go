@@ -1,8 +1,27 @@
 package marketplace
 
-import "settle.example/settle/marketplace/internal/storeparts"
+// PastView is a command's [View], which can also read single entries.
+type PastView interface {
+	View
+	// History returns every entry of a subject, in fold order.
+	History(subject ID) ([]*Entry, error)
+	// Written returns the entries of a device's log from one seq to another.
+	Written(device DeviceID, from, to uint64) ([]*Entry, error)
+	// AskedFor returns when a room or a volunteer was last asked for the arrival; zero where none ever was.
+	AskedFor(arrival ID) (Clock, error)
+}
 
-// ViewAs returns the outermost layer of a view that is a T, such as a [PastView] or a [StatementView]. Use it instead of a
+// RefusingView is a command's [View], which knows whether the store would refuse to write some drafts.
+type RefusingView interface {
+	RefusalOf(View, []Draft) error
+}
+
+// QueryView is a query's [View], on which commands are only tried.
+type QueryView interface {
+	WithPast() PastView
+}
+
+// ViewAs returns the outermost layer of a view that is a T, such as a [PastView] or a [QueryView]. Use it instead of a
 // type assertion, which sees only the wrapper. A view that wraps another must have the method Unwrap() View.
 func ViewAs[T any](v View) (found T, ok bool) {
 	for {
@@ -17,13 +36,20 @@ func ViewAs[T any](v View) (found T, ok bool) {
 	}
 }
 
-// HelpIndexOf returns the index behind a view, or nil if it has none.
-func HelpIndexOf(v View) HelpIndex {
-	if holder, ok := ViewAs[storeparts.Indexed[HelpIndex]](v); ok {
-		return holder.HelpIndex()
+// pastOf unwraps v and returns it as a PastView.
+func pastOf(v View) (PastView, error) {
+	if past, ok := ViewAs[PastView](v); ok {
+		return past, nil
 	}
-	index, _ := ViewAs[HelpIndex](v)
-	return index
+	return nil, Errorf(Unavailable, "Settle cannot look up earlier changes at the moment.")
+}
+
+// withPast lets a query's view read the past. It returns a command's view as it is.
+func withPast(v View) View {
+	if preview, ok := ViewAs[QueryView](v); ok {
+		return preview.WithPast()
+	}
+	return v
 }
 
 func (b *batchView) Unwrap() View   { return b.View }

@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"reflect"
 	"slices"
-
-	"settle.example/settle/assets"
 )
 
 // fromAbroad is the text of a VolunteerDescribed. It is text, not a fact, so that it can be erased.
@@ -23,27 +21,6 @@ type VolunteerProfile struct {
 // AwayOn reports whether the volunteer is away on a day.
 func (p *VolunteerProfile) AwayOn(day Date) bool { return overlapsAny(p.Away, Range{day, day + 1}) }
 
-// HelpIndex finds the records that matching needs. It is also the way to every other lookup that [View] lacks, because a
-// released interface cannot grow: a rule asserts that the result of [HelpIndexOf] has the methods that it wants, and does
-// without them if not. sqlite/features.go makes the compiler check that the real store has them all. Package markettest
-// has only some, so tests of notes, merges and keeping people away need a real store or their own stand-in.
-type HelpIndex interface {
-	// OffersBy returns a person's offers, with those of records merged into theirs. OffersOfKind returns the offers that
-	// are not paused or closed, and OffersAskedFor the offers with a pairing for an arrival. All are in the order of their ids.
-	OffersBy(person ID) ([]ID, error)
-	OffersOfKind(OfferKind) ([]ID, error)
-	OffersAskedFor(arrival ID) ([]ID, error)
-	// Descriptions returns the statements of kind volunteer.about for a person, oldest first.
-	Descriptions(person ID) ([]*Entry, error)
-	// LandingSince returns the open arrivals who land at or after an instant, by landing.
-	LandingSince(Instant) ([]ID, error)
-	// Colleagues returns the open records made by [RecordColleague].
-	Colleagues() ([]ID, error)
-	// Searching returns the arrivals and colleagues with a recent call for help, or whose volunteer recently stopped.
-	Searching() ([]ID, error)
-	Reference() (*assets.Reference, error)
-}
-
 // Volunteer is a person with all their offers.
 type Volunteer struct {
 	VolunteerProfile
@@ -54,14 +31,13 @@ type Volunteer struct {
 	described Entry // of the profile
 }
 
-// VolunteerOf reads a volunteer. It is empty if the view has no [HelpIndex].
+// VolunteerOf reads a volunteer.
 func VolunteerOf(v View, person ID) (*Volunteer, error) {
 	volunteer, err := profileOf(v, person)
-	index := HelpIndexOf(v)
-	if err != nil || index == nil {
+	if err != nil {
 		return volunteer, err
 	}
-	ids, err := index.OffersBy(volunteer.Person)
+	ids, err := v.Index().OffersBy(volunteer.Person)
 	if err != nil {
 		return nil, err
 	}
@@ -79,15 +55,15 @@ func VolunteerOf(v View, person ID) (*Volunteer, error) {
 
 // profileOf is [VolunteerOf] without the offers.
 func profileOf(v View, person ID) (*Volunteer, error) {
-	merges, err := MergesOf(v)
-	volunteer, index := &Volunteer{Person: merges.Kept(person)}, HelpIndexOf(v)
-	if err != nil || index == nil {
+	merges, err := v.Index().Merges()
+	volunteer := &Volunteer{Person: merges.Kept(person)}
+	if err != nil {
 		return volunteer, err
 	}
-	if err := volunteer.readProfile(v, index); err != nil {
+	if err := volunteer.readProfile(v); err != nil {
 		return nil, err
 	}
-	return volunteer, volunteer.addProfilesOf(v, index, merges)
+	return volunteer, volunteer.addProfilesOf(v, merges)
 }
 
 // DaysAwayOf returns a member's days away that are not over, in order. They apply to their rooms as well as their help.
@@ -134,8 +110,8 @@ func (w *Volunteer) addOffer(v View, o *Offer) error {
 }
 
 // readProfile skips what leads of another organisation wrote. The fold cannot, because people change organisation.
-func (w *Volunteer) readProfile(v View, index HelpIndex) error {
-	all, err := index.Descriptions(w.Person)
+func (w *Volunteer) readProfile(v View) error {
+	all, err := v.Index().Descriptions(w.Person)
 	sys := v.System()
 	for _, e := range slices.Backward(all) {
 		f, ok := e.Fact.(*VolunteerDescribed)
@@ -160,7 +136,7 @@ type DescribeVolunteer struct {
 // Decide implements [Command].
 func (c DescribeVolunteer) Decide(v View) ([]Draft, error) {
 	sys, today, next := v.System(), DateOf(v.Now()), c.Profile
-	merges, err := MergesOf(v)
+	merges, err := v.Index().Merges()
 	person := sys.Persons[merges.Kept(cmp.Or(c.Person, v.Actor().Person))]
 	switch {
 	case err != nil:

@@ -16,7 +16,7 @@ import (
 
 // helpCommands returns what a person could try about volunteers, journeys and the directory.
 func helpCommands(v marketplace.View, r *rand.Rand) (can []marketplace.Command, _ error) {
-	me, index, now := v.Actor(), marketplace.HelpIndexOf(v), marketplace.InstantOf(v.Now())
+	me, index, now := v.Actor(), v.Index(), marketplace.InstantOf(v.Now())
 	kind := []marketplace.OfferKind{marketplace.OfferPickup, marketplace.OfferPickup, marketplace.OfferExam}[r.IntN(3)]
 	offers, err := index.OffersOfKind(kind)
 	if err != nil {
@@ -140,8 +140,6 @@ func (w *world) checkSearches(m *machine) {
 		}
 	}
 }
-
-var _ marketplace.HelpIndex = view{}
 
 func (v view) subjectsWhere(wanted func(*folded) bool) (ids []marketplace.ID, _ error) {
 	for _, h := range v.state.order {

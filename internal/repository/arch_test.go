@@ -58,7 +58,6 @@ var rules = []rule{
 		only: []string{
 			"std", written, plural, measure, fit, helpfit, mailto, "~/assets",
 			"~/internal/differ", "~/internal/reach", "~/marketplace/internal/house", "~/internal/commute", "~/internal/household", "~/marketplace/internal/notelines",
-			"~/marketplace/internal/storeparts",
 		},
 		why: "the rules of the market need nothing but the standard library and the reference data: what they decide must not hang on a library's version",
 	},

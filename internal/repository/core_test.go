@@ -23,7 +23,10 @@ func TestCoreStandsAlone(t *testing.T) {
 	positions := token.NewFileSet()
 	names, err := filepath.Glob(filepath.Join(top, "marketplace", "core_*.go"))
 	expect.NoError(t, err)
-	var files []*ast.File
+	// An Error can suggest a command, which the core never looks into.
+	command, err := parser.ParseFile(positions, "command.go", "package marketplace\ntype Command any", 0)
+	expect.NoError(t, err)
+	files := []*ast.File{command}
 	for _, name := range names {
 		if strings.HasSuffix(name, "_test.go") {
 			continue

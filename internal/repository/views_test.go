@@ -11,9 +11,9 @@ import (
 	"settle.example/settle/internal/test/expect"
 )
 
-// A wrapper hides every method that View lacks, so a command would silently lose its safeguards, merges or statements.
+// A wrapper hides every method that View lacks, so a command's view would silently be taken for a query's.
 func TestWrappedViewsLoseNothing(t *testing.T) {
-	view := regexp.MustCompile(`^(marketplace\.)?(Past|Statement|Message)?View$`)
+	view := regexp.MustCompile(`^(marketplace\.)?(Past)?View$`)
 	embedsView := func(f *ast.Field) bool { return len(f.Names) == 0 && view.MatchString(types.ExprString(f.Type)) }
 	var wrappers, unwrapped []string
 	for _, p := range load(t).ours() {

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/accessrows"
 )
 
 // Cause says why somebody gets an alert.
@@ -61,7 +60,7 @@ type finder struct {
 	me    marketplace.Actor
 	orgs  []string               // whose arrivals the user is responsible for
 	keys  []marketplace.DeviceID // of this computer, newest first
-	began accessrows.Row         // this computer's first entry
+	began marketplace.AccessRow  // this computer's first entry
 	since marketplace.Clock
 	read  map[marketplace.Ref]bool
 	found []Alert
@@ -99,13 +98,13 @@ func Alerts(v marketplace.View, orgs []string) ([]Alert, error) {
 func (f *finder) isHere(device marketplace.DeviceID) bool { return slices.Contains(f.keys, device) }
 
 // isNews reports whether an entry is from another computer, is later than this one's start, and has not been read.
-func (f *finder) isNews(r accessrows.Row) bool {
+func (f *finder) isNews(r marketplace.AccessRow) bool {
 	return r.Clock > f.since && !f.read[r.Ref] && !f.isHere(r.Ref.Device)
 }
 
 // isMine reports whether the user clearly wrote an entry: on a computer that is older than this one, or that this one
 // invited. Anybody could be at another computer in their name.
-func (f *finder) isMine(r accessrows.Row) bool {
+func (f *finder) isMine(r marketplace.AccessRow) bool {
 	if f.owner(r.Ref.Device) != f.me.Person || f.sys.IsRecovery(r.Ref.Device) {
 		return false
 	}
@@ -133,7 +132,7 @@ func (f *finder) add(cause Cause, changes []marketplace.Ref, title, detail strin
 }
 
 // addGrouped adds one alert for each author's changes, so that work in bulk is a single task.
-func addGrouped[T any](f *finder, cause Cause, changes []T, row func(T) accessrows.Row, words func([]T) (title, detail string)) {
+func addGrouped[T any](f *finder, cause Cause, changes []T, row func(T) marketplace.AccessRow, words func([]T) (title, detail string)) {
 	var authors []marketplace.DeviceID
 	groups := map[marketplace.DeviceID][]T{}
 	refs := map[marketplace.DeviceID][]marketplace.Ref{}
@@ -154,8 +153,10 @@ func addGrouped[T any](f *finder, cause Cause, changes []T, row func(T) accessro
 	}
 }
 
-func itself(r accessrows.Row) accessrows.Row { return r }
+func itself(r marketplace.AccessRow) marketplace.AccessRow { return r }
 
-func happened(r accessrows.Row) string { return "This happened on " + r.Clock.Instant().String() + "." }
+func happened(r marketplace.AccessRow) string {
+	return "This happened on " + r.Clock.Instant().String() + "."
+}
 
 const hasBeenUndone = "This has since been undone."

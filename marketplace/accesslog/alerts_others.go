@@ -6,7 +6,6 @@ import (
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/accessrows"
 )
 
 // The alerts about other people who have gained access.
@@ -16,7 +15,7 @@ const trusted = managers | marketplace.RoleLead | marketplace.RoleGuardian
 
 // grant is a change of roles, or a computer that joined for somebody who has no other on which to hear of it.
 type grant struct {
-	accessrows.Row
+	marketplace.AccessRow
 	person   marketplace.ID
 	by       marketplace.DeviceID
 	was, to  post
@@ -44,7 +43,7 @@ func (f *finder) findAppointments() {
 			if fact.Person == f.me.Person || !f.isNews(r) || f.isMine(r) || f.sys.IsRecovery(r.Ref.Device) || !f.counts(r, managers) {
 				continue
 			}
-			g := grant{Row: r, person: fact.Person, by: r.Ref.Device, was: f.postBefore(fact.Person, r.Clock), to: post{org: fact.Org, roles: fact.Roles}}
+			g := grant{AccessRow: r, person: fact.Person, by: r.Ref.Device, was: f.postBefore(fact.Person, r.Clock), to: post{org: fact.Org, roles: fact.Roles}}
 			if f.owner(g.by) != g.person {
 				given = append(given, g)
 			} else if f.gained(g) != 0 || !f.sameOrg(g.was.org, g.to.org) {
@@ -60,7 +59,7 @@ func (f *finder) findAppointments() {
 			earlier[person] = append(earlier[person], r.Ref.Device)
 		}
 	}
-	row := func(g grant) accessrows.Row { return g.Row }
+	row := func(g grant) marketplace.AccessRow { return g.AccessRow }
 	own = slices.DeleteFunc(own, func(g grant) bool { return !f.isAffected(g, true) })
 	given = slices.DeleteFunc(given, func(g grant) bool { return !f.isAffected(g, false) })
 	addGrouped(f, SelfAppointed, own, row, f.selfAppointedWords)
@@ -69,7 +68,7 @@ func (f *finder) findAppointments() {
 
 // unheardComputer returns the grant for a computer that somebody else invited, unless its owner is warned of it on an
 // earlier one.
-func (f *finder) unheardComputer(r accessrows.Row, person marketplace.ID, to post, earlier []marketplace.DeviceID) (grant, bool) {
+func (f *finder) unheardComputer(r marketplace.AccessRow, person marketplace.ID, to post, earlier []marketplace.DeviceID) (grant, bool) {
 	j := f.joined(r.Ref.Device)
 	if j == nil || j.Proof != marketplace.ProofInvitation || person == f.me.Person || !f.isNews(r) {
 		return grant{}, false
@@ -83,7 +82,7 @@ func (f *finder) unheardComputer(r accessrows.Row, person marketplace.ID, to pos
 			return x.Device == device && x.At > (r.Clock+timeToHear).Instant()
 		})
 	})
-	g := grant{Row: r, person: person, by: j.Invitation.Device, to: to, computer: true}
+	g := grant{AccessRow: r, person: person, by: j.Invitation.Device, to: to, computer: true}
 	return g, !warned && (len(earlier) > 0 || !f.isSetUp(invitation, to))
 }
 
@@ -91,7 +90,7 @@ func (f *finder) unheardComputer(r accessrows.Row, person marketplace.ID, to pos
 const timeToHear = 30 * day
 
 // isSetUp reports whether an invitation is one of the founder's first, and opens none of the user's records.
-func (f *finder) isSetUp(invitation accessrows.Row, to post) bool {
+func (f *finder) isSetUp(invitation marketplace.AccessRow, to post) bool {
 	founding := f.joins[f.sys.Founded.Device]
 	if f.owner(invitation.Ref.Device) != f.owner(f.sys.Founded.Device) || invitation.Clock > founding.Clock+settingUp {
 		return false
@@ -137,7 +136,7 @@ func (f *finder) selfAppointedWords(all []grant) (title, detail string) {
 	if len(all) > 1 && f.postNow(first.person).is(first.was) {
 		since = hasBeenUndone
 	}
-	return title, sentences(happened(first.Row), "They changed their own roles from "+f.postWords(first.was)+" "+steps+".", since,
+	return title, sentences(happened(first.AccessRow), "They changed their own roles from "+f.postWords(first.was)+" "+steps+".", since,
 		when(since != "", "They may have kept what they could see."), f.advice("this was not agreed"))
 }
 
@@ -161,7 +160,7 @@ func (f *finder) accessGivenWords(all []grant) (title, detail string) {
 		title = f.author(first.by) + " added a computer for " + f.name(first.person)
 		what, check = "The computer was given access as "+f.postWords(first.to)+".", "Check with "+f.name(first.person)+" that it is theirs."
 	}
-	return title, sentences(happened(first.Row), what, when(isUndone(first), hasBeenUndone), check, f.advice("you did not expect this"))
+	return title, sentences(happened(first.AccessRow), what, when(isUndone(first), hasBeenUndone), check, f.advice("you did not expect this"))
 }
 
 // findTeams finds outsiders who named themselves for the user's arrivals, or who chose a pastoral contact for them.
@@ -169,7 +168,7 @@ func (f *finder) findTeams() {
 	if len(f.orgs) == 0 {
 		return
 	}
-	changes := slices.DeleteFunc(f.keep(f.index.AboutArrivals(f.orgs)), func(r accessrows.Row) bool {
+	changes := slices.DeleteFunc(f.keep(f.index.AboutArrivals(f.orgs)), func(r marketplace.AccessRow) bool {
 		named, ok := r.Fact.(*marketplace.TeamNamed)
 		if !ok || !f.isNews(r) || f.isMine(r) || !f.counts(r, marketplace.RoleLead|marketplace.RoleCoordinator) {
 			return true
@@ -182,7 +181,7 @@ func (f *finder) findTeams() {
 	addGrouped(f, TeamChosen, changes, itself, f.teamWords)
 }
 
-func (f *finder) teamWords(all []accessrows.Row) (title, detail string) {
+func (f *finder) teamWords(all []marketplace.AccessRow) (title, detail string) {
 	var whom, roles []string
 	var arrivals []marketplace.ID
 	by, stands := all[0].Ref.Device, 0
@@ -202,7 +201,7 @@ func (f *finder) teamWords(all []accessrows.Row) (title, detail string) {
 		when(stands > 0, "You can choose someone else on the arrival’s page."), f.advice("this was not agreed"))
 }
 
-func (f *finder) stillNamed(r accessrows.Row, named *marketplace.TeamNamed) bool {
+func (f *finder) stillNamed(r marketplace.AccessRow, named *marketplace.TeamNamed) bool {
 	a, err := f.view.Arrival(named.Arrival)
 	if err != nil || r.Void {
 		return false

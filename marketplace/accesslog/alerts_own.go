@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/accessrows"
 )
 
 // The alerts about what was done in the user's name, or to their own roles and details.
@@ -33,7 +32,7 @@ func (f *finder) findComputers(upgraded marketplace.Clock) {
 }
 
 // isUnexpected reports whether the user must hear of a computer in their name.
-func (f *finder) isUnexpected(r accessrows.Row, j *marketplace.MemberJoined, upgraded marketplace.Clock) bool {
+func (f *finder) isUnexpected(r marketplace.AccessRow, j *marketplace.MemberJoined, upgraded marketplace.Clock) bool {
 	if f.sys.IsRecovery(r.Ref.Device) || f.isHere(j.Invitation.Device) {
 		return false
 	}
@@ -50,7 +49,7 @@ func (f *finder) isUnexpected(r accessrows.Row, j *marketplace.MemberJoined, upg
 		mine != nil && mine.Proof == marketplace.ProofInvitation && f.owner(mine.Invitation.Device) != f.me.Person
 }
 
-func (f *finder) computerWords(r accessrows.Row, j *marketplace.MemberJoined) (title, detail string) {
+func (f *finder) computerWords(r marketplace.AccessRow, j *marketplace.MemberJoined) (title, detail string) {
 	how := "It joined using the recovery file."
 	switch j.Proof {
 	case marketplace.ProofInvitation:
@@ -72,7 +71,7 @@ func (f *finder) computerWords(r accessrows.Row, j *marketplace.MemberJoined) (t
 		"Computer "+computerID(r.Ref.Device)+" was added on "+r.Clock.Instant().String()+".", how, state, todo)
 }
 
-func (f *finder) invitationWords(r accessrows.Row) (title, detail string) {
+func (f *finder) invitationWords(r marketplace.AccessRow) (title, detail string) {
 	state := "Anyone who has the invitation can join as you."
 	if i, ok := f.sys.InvitationByRef(r.Ref); !ok || i.Withdrawn {
 		state = "The invitation has since been withdrawn."
@@ -84,7 +83,7 @@ func (f *finder) invitationWords(r accessrows.Row) (title, detail string) {
 }
 
 func (f *finder) findOwnRoles() {
-	var changes []accessrows.Row
+	var changes []marketplace.AccessRow
 	for _, r := range f.rows {
 		m, ok := r.Fact.(*marketplace.MemberRoles)
 		// The recovery file only changes the roles of the person who uses it.
@@ -92,7 +91,7 @@ func (f *finder) findOwnRoles() {
 			changes = append(changes, r)
 		}
 	}
-	addGrouped(f, RolesChanged, changes, itself, func(all []accessrows.Row) (string, string) {
+	addGrouped(f, RolesChanged, changes, itself, func(all []marketplace.AccessRow) (string, string) {
 		first := all[0]
 		m, was := first.Fact.(*marketplace.MemberRoles), f.postBefore(f.me.Person, first.Clock)
 		to := post{org: m.Org, roles: m.Roles}
@@ -119,9 +118,9 @@ func (f *finder) findGuardianChanges() {
 	}
 	every := f.guardianChanges(f.me.Person)
 	changes := slices.DeleteFunc(slices.Clone(every), func(c guardianChange) bool {
-		return !f.isNews(c.Row) || c.before == c.after && !c.readsOn && !c.readsOff
+		return !f.isNews(c.AccessRow) || c.before == c.after && !c.readsOn && !c.readsOff
 	})
-	addGrouped(f, GuardianChanged, changes, func(c guardianChange) accessrows.Row { return c.Row }, func(all []guardianChange) (string, string) {
+	addGrouped(f, GuardianChanged, changes, func(c guardianChange) marketplace.AccessRow { return c.AccessRow }, func(all []guardianChange) (string, string) {
 		first, last := all[0], all[len(all)-1]
 		var now guardianDetails
 		for _, c := range every {
@@ -144,17 +143,17 @@ func (f *finder) findGuardianChanges() {
 
 func (f *finder) findContactChanges() {
 	every := f.keep(f.index.Stated(marketplace.MemberContact{}.Kind(), f.me.Person))
-	changes := slices.DeleteFunc(slices.Clone(every), func(r accessrows.Row) bool {
+	changes := slices.DeleteFunc(slices.Clone(every), func(r marketplace.AccessRow) bool {
 		return !f.isNews(r) || f.isMine(r) || f.owner(r.Ref.Device) != f.me.Person && !f.counts(r, marketplace.RoleLead|marketplace.RoleCoordinator)
 	})
-	addGrouped(f, ContactChanged, changes, itself, func(all []accessrows.Row) (string, string) {
+	addGrouped(f, ContactChanged, changes, itself, func(all []marketplace.AccessRow) (string, string) {
 		now, err := marketplace.ContactOf(f.view, f.me.Person)
 		f.err = cmp.Or(f.err, err)
 		was := f.contactBefore(every, all[0].Clock)
 		var what []string
 		undone := true
 		note := func(words string, same bool, part func(*marketplace.MemberContact) marketplace.Switch) {
-			if slices.ContainsFunc(all, func(r accessrows.Row) bool {
+			if slices.ContainsFunc(all, func(r marketplace.AccessRow) bool {
 				return part(r.Fact.(*marketplace.MemberContact)) != marketplace.SwitchKept
 			}) {
 				what, undone = append(what, words), undone && same
@@ -172,7 +171,7 @@ func (f *finder) findContactChanges() {
 }
 
 // contactBefore replays the user's contact details up to a time.
-func (f *finder) contactBefore(rows []accessrows.Row, at marketplace.Clock) (d marketplace.ContactDetails) {
+func (f *finder) contactBefore(rows []marketplace.AccessRow, at marketplace.Clock) (d marketplace.ContactDetails) {
 	for _, r := range rows {
 		if r.Void || r.Clock >= at {
 			continue

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
 const (
@@ -37,15 +36,15 @@ func (w *logWriter) actsAs(person marketplace.ID, as int) bool {
 	if slices.ContainsFunc(w.posts[person], func(p post) bool { return p.roles.Has(role) }) {
 		return true
 	}
-	index := marketplace.HelpIndexOf(w.view).(safetyrows.Index) // offering something needs no role
+	index := w.view.Index() // offering something needs no role
 	if as == asHost {
-		rooms, err := index.Rooms(safetyrows.RoomFilter{Hosts: []marketplace.ID{person}})
+		rooms, err := index.Rooms(marketplace.RoomSet{Hosts: []marketplace.ID{person}})
 		w.err = cmp.Or(w.err, err)
 		return len(rooms) > 0
 	}
 	offers, err := index.Offers([]marketplace.ID{person})
 	w.err = cmp.Or(w.err, err)
-	return slices.ContainsFunc(offers, func(o safetyrows.Offer) bool { return as == asVolunteer || o.Kind == marketplace.OfferPickup })
+	return slices.ContainsFunc(offers, func(o marketplace.OfferedHelp) bool { return as == asVolunteer || o.Kind == marketplace.OfferPickup })
 }
 
 // addApprovals lists approvals. A withdrawal suggests that something is wrong, so it is only for leads and coordinators, who

@@ -7,7 +7,6 @@ import (
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/accessrows"
 )
 
 // logWriter turns entries into events.
@@ -17,7 +16,7 @@ type logWriter struct {
 }
 
 // add appends an event about a member, or about nobody. The result is valid until the next call.
-func (w *logWriter) add(r accessrows.Row, kind Kind, about marketplace.ID, what string) *Event {
+func (w *logWriter) add(r marketplace.AccessRow, kind Kind, about marketplace.ID, what string) *Event {
 	e := Event{At: r.Clock.Instant(), Kind: kind, What: what, Computer: r.Ref.Device, By: "The recovery file", clock: r.Clock}
 	if r.Void {
 		e.What += ". This no longer has any effect"
@@ -88,7 +87,7 @@ func (w *logWriter) addMembership() {
 	}
 }
 
-func (w *logWriter) addInvitation(r accessrows.Row, f *marketplace.MemberInvited) {
+func (w *logWriter) addInvitation(r marketplace.AccessRow, f *marketplace.MemberInvited) {
 	what := "Created an invitation for an existing member"
 	if as := w.postWords(post{org: f.Org, roles: f.Roles}); f.Key == [32]byte{} {
 		what = "Added a member without a computer, as " + as
@@ -100,7 +99,7 @@ func (w *logWriter) addInvitation(r accessrows.Row, f *marketplace.MemberInvited
 	}
 }
 
-func (w *logWriter) addJoin(r accessrows.Row, j *marketplace.MemberJoined) {
+func (w *logWriter) addJoin(r marketplace.AccessRow, j *marketplace.MemberJoined) {
 	owner, computer := w.owner(r.Ref.Device), "computer "+computerID(r.Ref.Device)
 	switch {
 	case owner.IsZero():
@@ -116,14 +115,14 @@ func (w *logWriter) addJoin(r accessrows.Row, j *marketplace.MemberJoined) {
 	}
 }
 
-func (w *logWriter) addRemoval(r accessrows.Row, device marketplace.DeviceID, reason marketplace.Reason) {
+func (w *logWriter) addRemoval(r marketplace.AccessRow, device marketplace.DeviceID, reason marketplace.Reason) {
 	if !w.sys.IsRecovery(device) {
 		why := when(reason != 0, " ("+strings.ToLower(reason.Label())+")")
 		w.add(r, kindComputer, w.owner(device), "Removed computer "+computerID(device)+why)
 	}
 }
 
-func (w *logWriter) addRoles(r accessrows.Row, f *marketplace.MemberRoles) {
+func (w *logWriter) addRoles(r marketplace.AccessRow, f *marketplace.MemberRoles) {
 	was, now := w.postBefore(f.Person, r.Clock), post{org: f.Org, roles: f.Roles}
 	own := when(w.owner(r.Ref.Device) == f.Person && !w.sys.IsRecovery(r.Ref.Device), "their own ")
 	e := w.add(r, kindRole, f.Person, "Changed "+own+"roles from "+w.postWords(was)+" to "+w.postWords(now))
@@ -133,7 +132,7 @@ func (w *logWriter) addRoles(r accessrows.Row, f *marketplace.MemberRoles) {
 	}
 }
 
-func (w *logWriter) addRename(r accessrows.Row, person marketplace.ID) {
+func (w *logWriter) addRename(r marketplace.AccessRow, person marketplace.ID) {
 	what := "Changed a member’s name"
 	if p := w.sys.Persons[person]; p != nil {
 		if i := slices.Index(p.Names(), r.Ref); i > 0 {
@@ -160,7 +159,7 @@ func (w *logWriter) addGuardians() {
 	for _, c := range w.guardianChanges(marketplace.ID{}) {
 		add := func(applies bool, what string) {
 			if applies {
-				w.involve(w.add(c.Row, kindGuardian, c.fact.Person, what), c.fact.Org)
+				w.involve(w.add(c.AccessRow, kindGuardian, c.fact.Person, what), c.fact.Org)
 			}
 		}
 		add(c.first, "Entered the guardian’s contact details")
@@ -196,7 +195,7 @@ func (w *logWriter) addArrivals() map[marketplace.ID]bool {
 }
 
 // addArrival names nobody, because a registrar can read the log.
-func (w *logWriter) addArrival(r accessrows.Row, kind Kind, what string) *Event {
+func (w *logWriter) addArrival(r marketplace.AccessRow, kind Kind, what string) *Event {
 	e := w.add(r, kind, marketplace.ID{}, what)
 	e.About = "An arrival"
 	w.involve(e, r.Org)

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/accessrows"
 )
 
 // history is the membership entries, replayed. Unlike the system's fold, it keeps what has since been made void.
@@ -13,13 +12,13 @@ import (
 type history struct {
 	view  marketplace.View
 	sys   *marketplace.System
-	index accessrows.Index
+	index marketplace.Index
 	today marketplace.Date
 	err   error
 
-	rows        []accessrows.Row
-	invitations map[marketplace.Ref]accessrows.Row
-	joins       map[marketplace.DeviceID]accessrows.Row
+	rows        []marketplace.AccessRow
+	invitations map[marketplace.Ref]marketplace.AccessRow
+	joins       map[marketplace.DeviceID]marketplace.AccessRow
 	posts       map[marketplace.ID][]post // oldest first
 	names       map[marketplace.ID]string
 }
@@ -38,11 +37,11 @@ func newHistory(v marketplace.View) *history {
 	sys := v.System()
 	h := &history{
 		view: v, sys: sys, today: marketplace.DateOf(v.Now()), names: map[marketplace.ID]string{},
-		invitations: make(map[marketplace.Ref]accessrows.Row, len(sys.Persons)),
-		joins:       make(map[marketplace.DeviceID]accessrows.Row, len(sys.Devices)),
+		invitations: make(map[marketplace.Ref]marketplace.AccessRow, len(sys.Persons)),
+		joins:       make(map[marketplace.DeviceID]marketplace.AccessRow, len(sys.Devices)),
 		posts:       make(map[marketplace.ID][]post, len(sys.Persons)),
 	}
-	h.index = marketplace.HelpIndexOf(v).(accessrows.Index)
+	h.index = v.Index()
 	h.rows = h.keep(h.index.Membership())
 	for _, r := range h.rows {
 		switch f := r.Fact.(type) {
@@ -65,13 +64,13 @@ func newHistory(v marketplace.View) *history {
 	return h
 }
 
-func (h *history) keep(rows []accessrows.Row, err error) []accessrows.Row {
+func (h *history) keep(rows []marketplace.AccessRow, err error) []marketplace.AccessRow {
 	h.err = cmp.Or(h.err, err)
 	return rows
 }
 
 // counts reports whether an entry is in effect, or may have been because its author once had one of some roles.
-func (h *history) counts(r accessrows.Row, roles marketplace.Roles) bool {
+func (h *history) counts(r marketplace.AccessRow, roles marketplace.Roles) bool {
 	return !r.Void || slices.ContainsFunc(h.posts[h.owner(r.Ref.Device)], func(p post) bool { return p.roles.Has(roles) })
 }
 
@@ -184,7 +183,7 @@ func (h *history) orgName(code string) string {
 
 // guardianChange is what one statement changed about a guardian.
 type guardianChange struct {
-	accessrows.Row
+	marketplace.AccessRow
 	fact              *marketplace.GuardianNamed
 	before, after     guardianDetails
 	first             bool
@@ -206,7 +205,7 @@ func (h *history) guardianChanges(of marketplace.ID) (all []guardianChange) {
 		}
 		before, known := details[f.Person]
 		c := guardianChange{
-			Row: r, fact: f, first: !known, before: before, after: guardianDetails{h.text(r.Ref, marketplace.FieldDescription), f.Deputy},
+			AccessRow: r, fact: f, first: !known, before: before, after: guardianDetails{h.text(r.Ref, marketplace.FieldDescription), f.Deputy},
 			readsOn: f.Reads && !reads[f.Key], readsOff: !f.Reads && reads[f.Key],
 		}
 		if reads[f.Key] = f.Reads; !r.Void {

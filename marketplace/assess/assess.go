@@ -6,7 +6,6 @@ package assess
 import (
 	"cmp"
 	"context"
-	"errors"
 	"maps"
 	"slices"
 	"strings"
@@ -112,13 +111,6 @@ func requireLead(v marketplace.View, org, action string) error {
 		return err
 	}
 	return marketplace.Errorf(marketplace.NotAllowed, "Only a lead at this organisation or a coordinator can %s.", action)
-}
-
-func statementsIn(v marketplace.View, kind string) ([]marketplace.Statement, error) {
-	if sv, ok := marketplace.ViewAs[marketplace.StatementView](v); ok {
-		return sv.Statements(kind)
-	}
-	return nil, errors.New("this view cannot read statements")
 }
 
 func invalid(field, format string, args ...any) error {

@@ -148,7 +148,7 @@ func (c SaveAnswers) Decide(v marketplace.View) (drafts []marketplace.Draft, err
 	if err := requireLead(v, c.Org, "change the self-assessment"); err != nil {
 		return nil, err
 	}
-	earlier, err := statementsIn(v, marketplace.AssessmentGiven{}.Kind())
+	earlier, err := v.Statements(marketplace.AssessmentGiven{}.Kind())
 	if err != nil {
 		return nil, err
 	}

@@ -19,7 +19,7 @@ func (c SaveFigures) Decide(v marketplace.View) (drafts []marketplace.Draft, err
 	if err := requireLead(v, c.Org, "change the workforce figures"); err != nil {
 		return nil, err
 	}
-	all, err := statementsIn(v, marketplace.FiguresGiven{}.Kind())
+	all, err := v.Statements(marketplace.FiguresGiven{}.Kind())
 	if err != nil {
 		return nil, err
 	}

@@ -117,8 +117,7 @@ func (c ChangePledge) Undo(marketplace.Receipt) (marketplace.Command, bool) {
 
 func changeablePledge(v marketplace.View, id marketplace.ID) (*marketplace.Pledge, error) {
 	today := marketplace.DateOf(v.Now())
-	read := func(kind string) ([]marketplace.Statement, error) { return statementsIn(v, kind) }
-	all, err := marketplace.PledgesOf(v.System(), read, today)
+	all, err := marketplace.PledgesOf(v.System(), v.Statements, today)
 	i := slices.IndexFunc(all, func(p marketplace.Pledge) bool { return p.ID == id })
 	switch {
 	case err != nil:

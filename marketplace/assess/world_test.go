@@ -30,7 +30,7 @@ func newTrusts(t *testing.T) *trusts {
 // viewSource supplies what [assess.Read] needs from a computer's view.
 type viewSource struct {
 	assess.Source
-	v marketplace.StatementView
+	v marketplace.View
 }
 
 func (s viewSource) Me(context.Context) (marketplace.Me, error) {
@@ -53,7 +53,7 @@ func (s viewSource) ProgressFacts(context.Context) (f marketplace.ProgressFacts,
 
 func (w *trusts) progressOf(d *markettest.Device) *assess.Progress {
 	w.t.Helper()
-	p, err := assess.Read(w.t.Context(), viewSource{v: d.View().(marketplace.StatementView)}, w.Now())
+	p, err := assess.Read(w.t.Context(), viewSource{v: d.View()}, w.Now())
 	expect.NoError(w.t, err)
 	return p
 }

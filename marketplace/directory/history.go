@@ -16,12 +16,7 @@ func (v version) withdrawn() bool { return v.Category == "" }
 
 // histories returns the versions of each organisation's items, oldest first.
 func histories(v marketplace.View) (all [][]version, _ error) {
-	source, ok := marketplace.ViewAs[marketplace.StatementView](v)
-	if !ok {
-		return nil, marketplace.Errorf(marketplace.Unavailable, "Settle cannot look up earlier versions of the directory "+
-			"at the moment.")
-	}
-	statements, err := source.Statements(marketplace.DirectorySet{}.Kind())
+	statements, err := v.Statements(marketplace.DirectorySet{}.Kind())
 	index := map[marketplace.DirectorySet]int{}
 	for _, s := range statements {
 		f, ok := s.Fact.(*marketplace.DirectorySet)

@@ -8,11 +8,7 @@ import (
 
 // addImportedStays adds the finished stays from lists in which a person was a guest or the host.
 func (r *Record) addImportedStays(v marketplace.View, person marketplace.ID) error {
-	source, ok := marketplace.ViewAs[marketplace.StatementView](v)
-	if !ok {
-		return nil
-	}
-	all, err := source.Statements(marketplace.StayImported{}.Kind())
+	all, err := v.Statements(marketplace.StayImported{}.Kind())
 	for _, s := range marketplace.ImportedStays(all) {
 		if f := s.Fact.(*marketplace.StayImported); f.Host == person || slices.Contains(f.People, person) {
 			stay := f.Counted(v.System(), 0)

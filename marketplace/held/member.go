@@ -81,7 +81,7 @@ func (g *memberGatherer) lacks(what string) {
 func (g *memberGatherer) readPerson(v marketplace.View) (err error) {
 	sys := v.System()
 	g.me, g.now, g.Made = v.Actor(), marketplace.InstantOf(v.Now()), v.Now().In(marketplace.London).Truncate(time.Second)
-	merges, err := marketplace.MergesOf(v)
+	merges, err := v.Index().Merges()
 	if err != nil {
 		return err
 	}
@@ -267,11 +267,7 @@ func (g *memberGatherer) messages(about marketplace.ID, guestOrg string) (pairs 
 }
 
 func (g *memberGatherer) readNotices(v marketplace.View) error {
-	index, ok := marketplace.HelpIndexOf(v).(marketplace.MemberIndex)
-	if !ok {
-		return nil
-	}
-	all, err := index.NoticesTo(g.Member)
+	all, err := v.Index().NoticesTo(g.Member)
 	how := map[marketplace.NoticeOutcome]string{
 		marketplace.NoticeMailed: "Email sent", marketplace.NoticeRefused: "Email not delivered", marketplace.NoticePhoned: "Phone call",
 	}

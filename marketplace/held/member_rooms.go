@@ -310,10 +310,7 @@ func (g *memberGatherer) describeVersion(v marketplace.View, e *marketplace.Entr
 
 // readEarlierProfiles includes days away that have passed, which a new profile drops.
 func (g *memberGatherer) readEarlierProfiles(v marketplace.View) error {
-	index := marketplace.HelpIndexOf(v)
-	if index == nil {
-		return nil
-	}
+	index := v.Index()
 	all, err := index.Descriptions(g.Member)
 	for _, other := range g.Duplicates {
 		more, failed := index.Descriptions(other.ID)

@@ -167,16 +167,13 @@ func (p *Plan) closeUnticked(ctx context.Context, store Doer, latest latestTicks
 }
 
 func (p *Plan) untick(v marketplace.View, t *ticks) (rows []row, _ error) {
-	index, at := marketplace.HelpIndexOf(v), p.stamps[t.source.Line]
-	if index == nil {
-		return nil, nil
-	}
-	merges, err := marketplace.MergesOf(v)
+	at := p.stamps[t.source.Line]
+	merges, err := v.Index().Merges()
 	if err != nil {
 		return nil, err
 	}
 	merged := len(merges.Duplicates(t.volunteer)) > 0 // the offer may come from their other record's answer
-	ids, err := index.OffersBy(t.volunteer)
+	ids, err := v.Index().OffersBy(t.volunteer)
 	for _, id := range ids {
 		o, err := v.Offer(id)
 		if err != nil {

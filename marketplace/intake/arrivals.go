@@ -77,9 +77,6 @@ func Arrivals(ctx context.Context, store Doer, t *Table, o ArrivalOptions) (*Pla
 	err = inspect(ctx, store, func(v marketplace.View) error {
 		sys, today := v.System(), marketplace.DateOf(v.Now())
 		p.hasExpired = func(f *marketplace.ArrivalFacts) bool { return f.ExpiredBy(sys, today) }
-		if marketplace.HelpIndexOf(v) == nil {
-			return nil
-		}
 		all, err := helpers.Colleagues(v, "")
 		for i := range all {
 			colleagues[identity(all[i].Name, all[i].Org, "")] = true

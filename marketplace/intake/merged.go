@@ -13,7 +13,7 @@ import (
 // with one title and postcode, and the row must not change the other.
 func (p *Plan) followMergedHosts(ctx context.Context, store Doer, rows []row) error {
 	_, err := store.Do(ctx, inspection(func(v marketplace.View) error {
-		merges, err := marketplace.MergesOf(v)
+		merges, err := v.Index().Merges()
 		used := map[marketplace.ID]bool{}
 		for i := range rows {
 			c := rows[i].command.(marketplace.ImportRoom)

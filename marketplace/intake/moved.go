@@ -8,7 +8,6 @@ import (
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/moverows"
 )
 
 // A person can change trust. A list that gives their reference under another trust moves them. Any other sign of it
@@ -17,8 +16,8 @@ import (
 // otherTrusts is what an import may know of arrivals who are not at a row's organisation.
 type otherTrusts struct {
 	moved    map[marketplace.ID]*marketplace.Arrival
-	gone     []departure        // for a lead, who can no longer read their records
-	landings []moverows.Landing // likewise
+	gone     []departure                // for a lead, who can no longer read their records
+	landings []marketplace.OtherLanding // likewise
 }
 
 // departure is someone who moved away, as their former leads knew them.
@@ -34,18 +33,17 @@ func readOtherTrusts(ctx context.Context, store Doer, rows []row) (*otherTrusts,
 		instants = append(instants, rows[i].command.(marketplace.ImportArrival).Facts.At)
 	}
 	_, err := store.Do(ctx, inspection(func(v marketplace.View) error {
-		index, ok := marketplace.HelpIndexOf(v).(moverows.Index)
-		if !ok || !v.Actor().Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
+		if !v.Actor().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
 			return nil
 		}
-		ids, err := index.Moved()
+		ids, err := v.Index().Moved()
 		for _, id := range ids {
 			if err := x.readMoved(v, id); err != nil {
 				return err
 			}
 		}
 		if err == nil && !v.Actor().Roles.Has(marketplace.RoleCoordinator) {
-			x.landings, err = index.LandingElsewhere(instants)
+			x.landings, err = v.Index().LandingElsewhere(instants)
 		}
 		return err
 	}))
@@ -147,7 +145,7 @@ func hasMovedTo(name, from, to string) string {
 // mayBeElsewhere returns the organisation of an arrival whom this computer cannot read, and who has the landing of a new
 // row. Each arrival is used once. A list without times needs the same reference too.
 func (x *otherTrusts) mayBeElsewhere(c *marketplace.ImportArrival) (org string) {
-	i := slices.IndexFunc(x.landings, func(l moverows.Landing) bool {
+	i := slices.IndexFunc(x.landings, func(l marketplace.OtherLanding) bool {
 		if l.At != c.Facts.At || l.Group != marketplace.PlainGroup(c.Facts.Group) {
 			return false
 		}

@@ -179,11 +179,7 @@ func (l *stayList) readRecords(ctx context.Context, store Doer) (err error) {
 
 func (l *stayList) readStays() error {
 	l.stays, l.ids, l.numbered = map[string][]*knownStay{}, map[string]marketplace.ID{}, map[string]int{}
-	source, ok := marketplace.ViewAs[marketplace.StatementView](l.view)
-	if !ok {
-		return nil
-	}
-	all, err := source.Statements(marketplace.StayImported{}.Kind())
+	all, err := l.view.Statements(marketplace.StayImported{}.Kind())
 	l.own = map[marketplace.ID]bool{}
 	for _, s := range all {
 		if f, ok := s.Fact.(*marketplace.StayImported); ok && l.wrote(s.Ref) {

@@ -42,12 +42,11 @@ func (r *arrivalReader) readPayer() {
 
 // readPayments reads who pays for stays, if the list says so too.
 func (l *stayList) readPayments() error {
-	source, ok := marketplace.ViewAs[marketplace.StatementView](l.view)
-	if !ok || !l.plan.Reading.says("payer") {
+	if !l.plan.Reading.says("payer") {
 		return nil
 	}
-	defaults, errDefaults := source.Statements(marketplace.PaymentDefaultSet{}.Kind())
-	own, err := source.Statements(marketplace.PaymentSet{}.Kind())
+	defaults, errDefaults := l.view.Statements(marketplace.PaymentDefaultSet{}.Kind())
+	own, err := l.view.Statements(marketplace.PaymentSet{}.Kind())
 	for _, s := range slices.Concat(defaults, own) {
 		l.payments = append(l.payments, s.Entry)
 	}

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/leaverrows"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -49,7 +48,7 @@ func (d *desk) handsOverFor(org string, x departure) bool {
 }
 
 func (d *desk) arrivalsDue(person marketplace.ID, x departure) (due []marketplace.Command) {
-	for _, a := range keep[[]leaverrows.Arrival](d)(d.index.ArrivalsOf(person)) {
+	for _, a := range keep[[]marketplace.OpenArrival](d)(d.index.ArrivalsOf(person)) {
 		if !d.handsOverFor(a.Org, x) {
 			continue
 		}

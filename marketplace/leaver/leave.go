@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/leaverrows"
 )
 
 // Leave records that a member has left. A registrar or coordinator may do it. Doing it again removes only what is new.
@@ -75,9 +74,9 @@ type work struct {
 	computers   []marketplace.DeviceID // that have not been removed
 	invitations []marketplace.Ref      // for them, that could still be used
 
-	led, supported    []leaverrows.Arrival
-	requested, agreed []leaverrows.Agreement // as a lead; as a host or volunteer
-	calendars, offers int                    // that their computers manage
+	led, supported    []marketplace.OpenArrival
+	requested, agreed []marketplace.OpenAgreement // as a lead; as a host or volunteer
+	calendars, offers int                         // that their computers manage
 	pledges           []marketplace.Pledge
 }
 
@@ -102,7 +101,7 @@ func (d *desk) workOf(person marketplace.ID) (*work, error) {
 			w.invitations = append(w.invitations, invitation.Ref)
 		}
 	}
-	for _, a := range keep[[]leaverrows.Arrival](d)(d.index.ArrivalsOf(person)) {
+	for _, a := range keep[[]marketplace.OpenArrival](d)(d.index.ArrivalsOf(person)) {
 		if a.Lead == person {
 			w.led = append(w.led, a)
 		}
@@ -110,12 +109,12 @@ func (d *desk) workOf(person marketplace.ID) (*work, error) {
 			w.supported = append(w.supported, a)
 		}
 	}
-	var agreements []leaverrows.Agreement
-	merges := keep[marketplace.Merges](d)(marketplace.MergesOf(d.View))
+	var agreements []marketplace.OpenAgreement
+	merges := keep[marketplace.Merges](d)(d.View.Index().Merges())
 	for _, id := range merges.Records(person) {
 		if id == person || merges.Kept(id) == person && d.sys.Persons[id] != nil {
 			w.records = append(w.records, id)
-			agreements = append(agreements, keep[[]leaverrows.Agreement](d)(d.index.AgreementsOf(id))...)
+			agreements = append(agreements, keep[[]marketplace.OpenAgreement](d)(d.index.AgreementsOf(id))...)
 		}
 	}
 	for _, g := range agreements {
@@ -134,7 +133,7 @@ func (d *desk) workOf(person marketplace.ID) (*work, error) {
 }
 
 func (d *desk) openPledgesOf(person marketplace.ID) []marketplace.Pledge {
-	all := keep[[]marketplace.Pledge](d)(marketplace.PledgesOf(d.sys, d.index.Statements, d.today))
+	all := keep[[]marketplace.Pledge](d)(marketplace.PledgesOf(d.sys, d.Statements, d.today))
 	return slices.DeleteFunc(all, func(p marketplace.Pledge) bool { return p.Owner != person || p.State != marketplace.PledgeOpen })
 }
 
@@ -197,11 +196,11 @@ func (d *desk) checkSuccessor(w *work, c Leave) error {
 // several trusts.
 func (d *desk) canTakeOver(w *work, successor marketplace.ID) bool {
 	if len(w.led)+len(w.requested) > 0 {
-		return slices.ContainsFunc(w.led, func(a leaverrows.Arrival) bool { return d.canLead(successor, a.Org) }) ||
-			slices.ContainsFunc(w.requested, func(g leaverrows.Agreement) bool { return d.canLead(successor, g.GuestOrg) })
+		return slices.ContainsFunc(w.led, func(a marketplace.OpenArrival) bool { return d.canLead(successor, a.Org) }) ||
+			slices.ContainsFunc(w.requested, func(g marketplace.OpenAgreement) bool { return d.canLead(successor, g.GuestOrg) })
 	}
 	if len(w.supported) > 0 {
-		return slices.ContainsFunc(w.supported, func(a leaverrows.Arrival) bool { return d.canSupport(successor, d.me.Person, a.Org) })
+		return slices.ContainsFunc(w.supported, func(a marketplace.OpenArrival) bool { return d.canSupport(successor, d.me.Person, a.Org) })
 	}
 	return d.canLead(successor, w.person.Org)
 }

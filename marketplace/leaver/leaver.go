@@ -10,13 +10,12 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/leaverrows"
 )
 
 // desk is a view with its index. A failed lookup gives an empty value and sets err.
 type desk struct {
 	marketplace.View
-	index leaverrows.Index
+	index marketplace.Index
 	sys   *marketplace.System
 	me    marketplace.Actor
 	today marketplace.Date
@@ -28,7 +27,7 @@ func (d *desk) Unwrap() marketplace.View { return d.View }
 
 func newDesk(v marketplace.View) *desk {
 	return &desk{
-		View: v, index: marketplace.HelpIndexOf(v).(leaverrows.Index), sys: v.System(), me: v.Actor(), today: marketplace.DateOf(v.Now()),
+		View: v, index: v.Index(), sys: v.System(), me: v.Actor(), today: marketplace.DateOf(v.Now()),
 	}
 }
 

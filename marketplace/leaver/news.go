@@ -6,8 +6,6 @@ import (
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/accessrows"
-	"settle.example/settle/marketplace/internal/leaverrows"
 )
 
 // News tells the user of a departure that affects them. It stays until they mark it as read.
@@ -37,7 +35,7 @@ func RecentOf(v marketplace.View) (Recent, error) {
 // zero if there is none.
 func (r Recent) ContactFor(lead, arrival marketplace.ID, org string, asked marketplace.Instant) (Contact, error) {
 	for _, x := range slices.Backward(r.all) {
-		if x.affects(leaverrows.Agreement{Lead: lead, Arrival: arrival, Asked: asked}) {
+		if x.affects(marketplace.OpenAgreement{Lead: lead, Arrival: arrival, Asked: asked}) {
 			c := r.d.contactFor(x.Person, org)
 			return c, r.d.err
 		}
@@ -45,7 +43,7 @@ func (r Recent) ContactFor(lead, arrival marketplace.ID, org string, asked marke
 	return Contact{}, nil
 }
 
-func (x departure) affects(g leaverrows.Agreement) bool {
+func (x departure) affects(g marketplace.OpenAgreement) bool {
 	return g.Lead == x.Person || g.Asked <= x.Clock.Instant() && slices.Contains(x.Arrivals, g.Arrival)
 }
 
@@ -56,7 +54,7 @@ func NewsFor(v marketplace.View) (all []News, _ error) {
 		return nil, err
 	}
 	d := r.d
-	read, mine := d.read(), keep[[]leaverrows.Agreement](d)(d.index.AgreementsOf(d.me.Person))
+	read, mine := d.read(), keep[[]marketplace.OpenAgreement](d)(d.index.AgreementsOf(d.me.Person))
 	orgs := marketplace.AffairsOf(v).Orgs
 	for i, x := range r.all {
 		replaced := slices.ContainsFunc(r.all[i+1:], func(later departure) bool { return later.Person == x.Person })
@@ -77,8 +75,7 @@ func NewsFor(v marketplace.View) (all []News, _ error) {
 // read returns the changes that the user has marked as read, on any of their computers.
 func (d *desk) read() map[marketplace.Ref]bool {
 	read := map[marketplace.Ref]bool{}
-	index := marketplace.HelpIndexOf(d).(accessrows.Index)
-	for _, r := range keep[[]accessrows.Row](d)(index.Stated(marketplace.AccessRead{}.Kind(), marketplace.ID{})) {
+	for _, r := range keep[[]marketplace.AccessRow](d)(d.index.Stated(marketplace.AccessRead{}.Kind(), marketplace.ID{})) {
 		if by := d.sys.Devices[r.Ref.Device]; by != nil && by.Person == d.me.Person {
 			for _, ref := range r.Fact.(*marketplace.AccessRead).Changes {
 				read[ref] = true
@@ -89,7 +86,7 @@ func (d *desk) read() map[marketplace.Ref]bool {
 }
 
 // newsOfWork is for the successor, and for hosts and volunteers who have a new contact.
-func (d *desk) newsOfWork(x departure, mine []leaverrows.Agreement) (title, detail string, withoutPhone marketplace.ID) {
+func (d *desk) newsOfWork(x departure, mine []marketplace.OpenAgreement) (title, detail string, withoutPhone marketplace.ID) {
 	name := d.name(x.Person)
 	if x.Successor == d.me.Person {
 		return "You have taken over from " + name + ", who has left", d.inherited(x), withoutPhone
@@ -111,10 +108,12 @@ func (d *desk) newsOfWork(x departure, mine []leaverrows.Agreement) (title, deta
 
 // inherited describes a successor's work as it is now.
 func (d *desk) inherited(x departure) string {
-	arrivals := keep[[]leaverrows.Arrival](d)(d.index.ArrivalsOf(d.me.Person))
-	led := countIf(arrivals, func(a leaverrows.Arrival) bool { return a.Lead == d.me.Person && slices.Contains(x.Arrivals, a.ID) })
-	supported := countIf(arrivals, func(a leaverrows.Arrival) bool { return a.Pastoral == d.me.Person })
-	requested := countIf(keep[[]leaverrows.Agreement](d)(d.index.AgreementsOf(x.Person)), func(g leaverrows.Agreement) bool {
+	arrivals := keep[[]marketplace.OpenArrival](d)(d.index.ArrivalsOf(d.me.Person))
+	led := countIf(arrivals, func(a marketplace.OpenArrival) bool {
+		return a.Lead == d.me.Person && slices.Contains(x.Arrivals, a.ID)
+	})
+	supported := countIf(arrivals, func(a marketplace.OpenArrival) bool { return a.Pastoral == d.me.Person })
+	requested := countIf(keep[[]marketplace.OpenAgreement](d)(d.index.AgreementsOf(x.Person)), func(g marketplace.OpenAgreement) bool {
 		return g.Lead == x.Person && d.canLead(d.me.Person, g.GuestOrg)
 	})
 	var kept int
@@ -149,7 +148,7 @@ func (d *desk) newsOfGuests(x departure, orgs []string) string {
 	if len(orgs) == 0 {
 		return ""
 	}
-	n := countIf(keep[[]leaverrows.Agreement](d)(d.index.AgreementsOf(x.Person)), func(g leaverrows.Agreement) bool {
+	n := countIf(keep[[]marketplace.OpenAgreement](d)(d.index.AgreementsOf(x.Person)), func(g marketplace.OpenAgreement) bool {
 		return g.Person == x.Person && slices.Contains(orgs, g.GuestOrg)
 	})
 	if n == 0 {

@@ -6,7 +6,6 @@ import (
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/leaverrows"
 	"settle.example/settle/marketplace/visibility"
 )
 
@@ -120,9 +119,9 @@ func (p *planner) addHandover() {
 		return
 	}
 	to := p.desk.name(p.Successor)
-	led := countIf(p.led, func(a leaverrows.Arrival) bool { return p.canLead(p.Successor, a.Org) })
-	supported := countIf(p.supported, func(a leaverrows.Arrival) bool { return p.canSupport(p.Successor, p.me.Person, a.Org) })
-	requested := countIf(p.requested, func(g leaverrows.Agreement) bool { return p.canLead(p.Successor, g.GuestOrg) })
+	led := countIf(p.led, func(a marketplace.OpenArrival) bool { return p.canLead(p.Successor, a.Org) })
+	supported := countIf(p.supported, func(a marketplace.OpenArrival) bool { return p.canSupport(p.Successor, p.me.Person, a.Org) })
+	requested := countIf(p.requested, func(g marketplace.OpenAgreement) bool { return p.canLead(p.Successor, g.GuestOrg) })
 	pledges := countIf(p.pledges, func(x marketplace.Pledge) bool { return p.sys.MayOwnPledge(p.Successor, x.Org, p.today) })
 	p.step(led > 0, "%s will be responsible for %s.", to, p.some(led, "arrival", "arrivals"))
 	p.step(supported > 0, "%s will give pastoral support to %s.", to, p.some(supported, "arrival", "arrivals"))
@@ -143,7 +142,7 @@ func (p *planner) addHandover() {
 }
 
 // isFromMergedTrust reports whether the successor takes over an arrival whose details are sealed for another trust.
-func (p *planner) isFromMergedTrust(a leaverrows.Arrival) bool {
+func (p *planner) isFromMergedTrust(a marketplace.OpenArrival) bool {
 	successor := p.actor(p.Successor)
 	return successor.Org != a.Org && !successor.Roles.Has(marketplace.RoleCoordinator) && p.canLead(p.Successor, a.Org)
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace"
@@ -19,7 +20,7 @@ func (d *Device) WithView(_ context.Context, read func(marketplace.View) error) 
 func (d *Device) TakeTurns() {
 	d.world.tb.Helper()
 	for range 2 * marketplace.MaxCallList {
-		people, _ := helpIndex{d, d.replica()}.Searching() // it never fails
+		people, _ := d.View().Index().Searching() // it never fails
 		due := make(match.Advance, len(people))
 		for i, id := range people {
 			due[i].Arrival = id
@@ -55,9 +56,12 @@ func (w *World) runVolunteerDuties(d *Device, o *marketplace.Offer) {
 	}
 }
 
-func (v view) HelpIndex() marketplace.HelpIndex { return helpIndex(v) }
+func (v view) Index() marketplace.Index { return helpIndex{view: v} }
 
-type helpIndex view
+type helpIndex struct {
+	view
+	Stubs
+}
 
 // listUnder adds an id to a sorted list, once.
 func listUnder(lists map[marketplace.ID][]marketplace.ID, key, id marketplace.ID) {
@@ -157,4 +161,25 @@ func (x helpIndex) BedsOf(guest marketplace.ID) (all []marketplace.PlannedBed, _
 		}
 	}
 	return all, nil
+}
+
+// JourneysBegun leaves nobody out.
+func (x helpIndex) JourneysBegun(landed marketplace.Span) ([]marketplace.ID, error) {
+	ids, err := x.LandingSince(landed.From)
+	return slices.DeleteFunc(ids, func(id marketplace.ID) bool { return x.r.arrivals[id].Facts.At >= landed.Until }), err
+}
+
+// GuestNames has no corrections.
+func (x helpIndex) GuestNames(b *marketplace.Booking) ([]string, error) {
+	fields, err := x.Opened(b.NamesIn())
+	return strings.FieldsFunc(fields[marketplace.FieldName], func(r rune) bool { return r == '\n' }), err
+}
+
+func (x helpIndex) LeavesOut(entry marketplace.Ref, person marketplace.ID) (bool, error) {
+	p, writer, seals := x.r.sys.Persons[person], x.r.sys.Devices[entry.Device], x.d.world.private[entry].Seal
+	if p == nil || len(seals) == 0 || writer != nil && writer.Person == person {
+		return false, nil
+	}
+	reader := marketplace.Actor{Person: person, Org: p.Org, Roles: p.Roles}
+	return !slices.ContainsFunc(seals, func(s marketplace.Seal) bool { return x.isSealedFor(reader, s) }), nil
 }

@@ -9,7 +9,7 @@ import (
 var _ older.Index = helpIndex{}
 
 func (x helpIndex) Announcements(device marketplace.DeviceID) ([]*marketplace.Entry, error) {
-	return x.Listed(safetyrows.Key{List: safetyrows.Updates, About: marketplace.ID(device[:])})
+	return x.Listed(marketplace.SafetyKey{List: safetyrows.Updates, About: marketplace.ID(device[:])})
 }
 
 func (x helpIndex) HasStatement(kind string) (bool, error) {

@@ -5,7 +5,6 @@ import (
 	"sync"
 
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
 // replica is the folds of a set of entries.
@@ -31,7 +30,7 @@ type replica struct {
 
 	offersBy, askedFor, described map[marketplace.ID][]marketplace.ID // see helpIndex
 
-	safety       map[safetyrows.List][]*marketplace.Entry
+	safety       map[marketplace.SafetyList][]*marketplace.Entry
 	safetyCaches map[safetyCacheKey]*sync.Map
 }
 
@@ -57,7 +56,7 @@ func newReplica() *replica {
 		offersBy: map[marketplace.ID][]marketplace.ID{}, askedFor: map[marketplace.ID][]marketplace.ID{},
 		described: map[marketplace.ID][]marketplace.ID{},
 
-		safety: map[safetyrows.List][]*marketplace.Entry{}, safetyCaches: map[safetyCacheKey]*sync.Map{},
+		safety: map[marketplace.SafetyList][]*marketplace.Entry{}, safetyCaches: map[safetyCacheKey]*sync.Map{},
 	}
 }
 

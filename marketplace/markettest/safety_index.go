@@ -11,8 +11,6 @@ import (
 	"settle.example/settle/marketplace/safety"
 )
 
-var _ safetyrows.Index = helpIndex{}
-
 // DoSafetyDuties does what a store does by itself, as if everything had just changed.
 func (d *Device) DoSafetyDuties() {
 	d.world.tb.Helper()
@@ -70,28 +68,18 @@ func (x helpIndex) Cache() (*sync.Map, error) {
 	return x.r.safetyCaches[key], nil
 }
 
-func (x helpIndex) ListedSince(list safetyrows.List, since marketplace.Instant) ([]*marketplace.Entry, error) {
+func (x helpIndex) ListedSince(list marketplace.SafetyList, since marketplace.Instant) ([]*marketplace.Entry, error) {
 	return slices.DeleteFunc(slices.Clone(x.r.safety[list]), func(e *marketplace.Entry) bool { return e.Clock.Instant() < since }), nil
 }
 
-func (x helpIndex) Listed(wanted safetyrows.Key) ([]*marketplace.Entry, error) {
+func (x helpIndex) Listed(wanted marketplace.SafetyKey) ([]*marketplace.Entry, error) {
 	return slices.DeleteFunc(slices.Clone(x.r.safety[wanted.List]), func(e *marketplace.Entry) bool {
 		key, _ := safetyrows.KeyOf(e)
 		return !wanted.About.IsZero() && key != wanted
 	}), nil
 }
 
-func (x helpIndex) Statements(kind string) (all []marketplace.Statement, _ error) {
-	for _, id := range x.r.births(marketplace.AggregateStatement) {
-		if e := x.r.entries[id][0]; e.Kind == kind && len(x.r.verdicts[id]) == 0 {
-			text := x.d.world.private[e.Ref].Text
-			all = append(all, marketplace.Statement{Entry: e, Text: text[marketplace.FieldDescription], LastDay: text[marketplace.FieldLastDay]})
-		}
-	}
-	return all, nil
-}
-
-func (x helpIndex) Rooms(f safetyrows.RoomFilter) (all []safetyrows.Room, _ error) {
+func (x helpIndex) Rooms(f marketplace.RoomSet) (all []marketplace.RoomPlace, _ error) {
 	ids := idsWhere(x.r.rooms, func(r *marketplace.Room) bool {
 		return (!f.Booked || len(r.Bookings) > 0) && (slices.Contains(f.Hosts, r.HostPerson()) ||
 			slices.Contains(f.Homes, r.Facts.Home) || slices.Contains(f.IDs, r.ID) || slices.Contains(f.Outcodes, r.Facts.Outcode))
@@ -121,11 +109,11 @@ func (x helpIndex) HomeChanges() (all []*marketplace.Entry, _ error) {
 	return all, nil
 }
 
-func (x helpIndex) Offers(volunteers []marketplace.ID) (all []safetyrows.Offer, _ error) {
+func (x helpIndex) Offers(volunteers []marketplace.ID) (all []marketplace.OfferedHelp, _ error) {
 	for _, person := range volunteers {
 		for _, id := range x.r.offersBy[person] {
 			if o := x.r.offers[id]; o != nil && o.State != marketplace.OfferClosed {
-				all = append(all, safetyrows.Offer{Volunteer: person, Kind: o.Facts.Kind})
+				all = append(all, marketplace.OfferedHelp{Volunteer: person, Kind: o.Facts.Kind})
 			}
 		}
 	}
@@ -143,10 +131,10 @@ func (x helpIndex) EndedForSafety() (all []marketplace.ID, _ error) {
 	return all, nil
 }
 
-func (x helpIndex) Membership() (all []accessrows.Row, _ error) {
+func (x helpIndex) Membership() (all []marketplace.AccessRow, _ error) {
 	for _, e := range x.r.system {
 		if accessrows.IsMembership(e) {
-			all = append(all, accessrows.Row{Entry: e})
+			all = append(all, marketplace.AccessRow{Entry: e})
 		}
 	}
 	return all, nil

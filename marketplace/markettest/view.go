@@ -96,6 +96,19 @@ func (v view) BookedElsewhere(arrival marketplace.ID, dates marketplace.Range, e
 
 func (v view) Imported(key [16]byte) (marketplace.ID, error) { return v.r.imports[key], nil }
 
+func (v view) Statements(kind string) (all []marketplace.Statement, _ error) {
+	for _, id := range v.r.births(marketplace.AggregateStatement) {
+		if e := v.r.entries[id][0]; e.Kind == kind && len(v.r.verdicts[id]) == 0 {
+			text := v.d.world.private[e.Ref].Text
+			all = append(all, marketplace.Statement{Entry: e, Text: text[marketplace.FieldDescription], LastDay: text[marketplace.FieldLastDay]})
+		}
+	}
+	return all, nil
+}
+
+// Messages returns nil, because a world does not index letters.
+func (view) Messages(marketplace.ID) ([]*marketplace.Entry, error) { return nil, nil }
+
 func (v view) History(subject marketplace.ID) ([]*marketplace.Entry, error) {
 	return slices.Clone(v.r.entries[subject]), nil
 }
@@ -151,15 +164,18 @@ func (v view) Text(ref marketplace.Ref) (map[marketplace.Field]string, error) {
 func (v view) Opened(ref marketplace.Ref) (map[marketplace.Field]string, error) {
 	all := map[marketplace.Field]string{}
 	for _, s := range v.d.world.private[ref].Seal {
-		if ref.Device == v.d.ID || slices.ContainsFunc(s.To, v.inAudience) {
+		if ref.Device == v.d.ID || v.isSealedFor(v.Actor(), s) {
 			maps.Copy(all, s.Fields)
 		}
 	}
 	return all, nil
 }
 
-func (v view) inAudience(to marketplace.Audience) bool {
-	a := v.Actor()
+func (v view) isSealedFor(a marketplace.Actor, s marketplace.Seal) bool {
+	return slices.ContainsFunc(s.To, func(to marketplace.Audience) bool { return v.inAudience(a, to) })
+}
+
+func (v view) inAudience(a marketplace.Actor, to marketplace.Audience) bool {
 	switch to.Ring {
 	case marketplace.RingPerson:
 		return to.Person == a.Person

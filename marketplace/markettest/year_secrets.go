@@ -73,7 +73,7 @@ func (y *year) readable(v marketplace.View, w Written) []string {
 		// As the store does, a person's key opens a confidence only while they act for its trust.
 		org, _, _ := strings.Cut(w.Private.Text[marketplace.FieldConfidants], " ")
 		for _, s := range w.Private.Seal {
-			if slices.ContainsFunc(s.To, memory.inAudience) && (org == "" || v.Actor().Speaks(org)) {
+			if memory.isSealedFor(v.Actor(), s) && (org == "" || v.Actor().Speaks(org)) {
 				maps.Copy(sealed, s.Fields)
 			}
 		}

@@ -5,8 +5,6 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/keptaway"
-	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -26,9 +24,6 @@ func (r *roster) avoidedBy(guest marketplace.ID) []marketplace.ID {
 
 func (r *roster) readAvoided() {
 	r.avoided = map[marketplace.ID][]marketplace.ID{}
-	if _, ok := r.index.(safetyrows.Index); !ok {
-		return
-	}
 	found, err := safety.AvoidedMembers(r.View)
 	if r.succeeded(err) {
 		maps.Copy(r.avoided, found)
@@ -38,13 +33,9 @@ func (r *roster) readAvoided() {
 // couldHaveReportedUser reports whether the user has hosted a guest, or used to help them. A lead's computer cannot read
 // a report about that lead, so it has to act in the same way whether or not there is one.
 func (r *roster) couldHaveReportedUser(guest marketplace.ID) bool {
-	index, ok := r.index.(keptaway.Index)
-	if !ok {
-		return false
-	}
-	ties, err := index.Ties([]marketplace.ID{guest})
+	ties, err := r.index.Ties([]marketplace.ID{guest})
 	r.succeeded(err)
-	return slices.ContainsFunc(ties, func(t keptaway.Tie) bool {
+	return slices.ContainsFunc(ties, func(t marketplace.Tie) bool {
 		helped := !t.Agreement.IsZero() && t.Room.ID.IsZero() && !t.Open
 		return t.Person == r.Actor().Person && (t.Hosted || helped)
 	})

@@ -1,7 +1,7 @@
 // Package match finds volunteers for newcomers. It ranks them with reasons, shares a cohort among them and asks them in
 // turn, without asking anyone for more than they offered.
 //
-// Every function reads one [marketplace.View], which must have a [marketplace.HelpIndex].
+// Every function reads one [marketplace.View].
 package match
 
 import (
@@ -37,7 +37,7 @@ const (
 // roster is a view that reads each record once. A failed lookup gives an empty value and sets err.
 type roster struct {
 	marketplace.View
-	index marketplace.HelpIndex
+	index marketplace.Index
 	now   marketplace.Instant
 	today marketplace.Date
 	leads []string // the organisations whose arrivals are the user's daily work
@@ -60,12 +60,9 @@ func (r *roster) Unwrap() marketplace.View { return r.View }
 
 func withRoster[T any](v marketplace.View, f func(*roster) (T, error)) (none T, _ error) {
 	r := &roster{
-		View: v, index: marketplace.HelpIndexOf(v), now: marketplace.InstantOf(v.Now()), today: marketplace.DateOf(v.Now()),
+		View: v, index: v.Index(), now: marketplace.InstantOf(v.Now()), today: marketplace.DateOf(v.Now()),
 		offers: map[marketplace.ID]*marketplace.Offer{}, arrivals: map[marketplace.ID]*marketplace.Arrival{},
 		volunteers: map[marketplace.ID]*volunteer{}, byKind: map[marketplace.OfferKind][]*offer{}, workplaces: map[[2]string]point{},
-	}
-	if r.index == nil {
-		return none, marketplace.Errorf(marketplace.Unavailable, "You cannot search for volunteers on this computer.")
 	}
 	if r.ref, r.err = r.index.Reference(); r.err != nil {
 		return none, r.err

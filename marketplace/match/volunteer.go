@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/storeparts"
 	"settle.example/settle/marketplace/visibility"
 )
 
@@ -224,11 +223,7 @@ func (c EditProfile) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 
 // RoomsOf returns the rooms that a volunteer still offers as a host. Zero is the user.
 func RoomsOf(v marketplace.View, person marketplace.ID) (rooms []*marketplace.Room, _ error) {
-	index, ok := marketplace.HelpIndexOf(v).(storeparts.Rooms[marketplace.ID])
-	if !ok {
-		return nil, nil
-	}
-	ids, err := index.RoomsOf(cmp.Or(person, v.Actor().Person))
+	ids, err := v.Index().RoomsOf(cmp.Or(person, v.Actor().Person))
 	for _, id := range ids {
 		r, err := v.Room(id)
 		if err != nil {

@@ -3,7 +3,6 @@ package match
 import (
 	"slices"
 
-	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/marketplace"
 )
 
@@ -14,10 +13,8 @@ func (r *roster) mayBeWaiting(c *Choice) (ids []marketplace.ID) {
 	if c.Kind == marketplace.OfferPickup {
 		return r.listed(r.index.LandingSince(recent))
 	}
-	if index, ok := r.index.(waiting.Index); ok {
-		ids, since = r.listed(index.JourneysBegun(marketplace.Span{From: since, Until: recent})), recent
-	}
-	ids = append(ids, r.listed(r.index.LandingSince(since))...)
+	ids = r.listed(r.index.JourneysBegun(marketplace.Span{From: since, Until: recent}))
+	ids = append(ids, r.listed(r.index.LandingSince(recent))...)
 	if c.From.IsZero() && c.To.IsZero() {
 		ids = append(ids, r.listed(r.index.Colleagues())...)
 	}

@@ -41,7 +41,7 @@ func AllPairs(v marketplace.View, person marketplace.ID) ([]Pair, error) {
 }
 
 func pairsOf(v marketplace.View, person marketplace.ID, wanted func(a, b *marketplace.Room) bool) (pairs []Pair, _ error) {
-	merges, err := marketplace.MergesOf(v)
+	merges, err := v.Index().Merges()
 	p := v.System().Persons[merges.Kept(person)]
 	if err != nil || p == nil || !actsFor(v, p.Org) {
 		return nil, err

@@ -62,7 +62,7 @@ func (c Merge) check(v marketplace.View) (keep, duplicate *marketplace.MemberRec
 	if c.Keep == c.Duplicate {
 		return nil, nil, marketplace.Errorf(marketplace.Invalid, "You have chosen the same record twice. Choose 2 different records to merge.")
 	}
-	merges, err := marketplace.MergesOf(v)
+	merges, err := v.Index().Merges()
 	if err != nil {
 		return nil, nil, err
 	}
@@ -241,7 +241,7 @@ func RoomsDue(v marketplace.View, people []marketplace.ID) (due []marketplace.Dr
 	if !v.Actor().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
 		return nil, nil
 	}
-	merges, err := marketplace.MergesOf(v)
+	merges, err := v.Index().Merges()
 	for _, id := range people {
 		if kept := merges.Kept(id); kept != id {
 			records, err := marketplace.RecordsOfMember(v, id)

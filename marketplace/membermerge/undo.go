@@ -15,7 +15,7 @@ type Undo struct{ Duplicate marketplace.ID }
 
 // Decide implements [marketplace.Command].
 func (c Undo) Decide(v marketplace.View) ([]marketplace.Draft, error) {
-	merges, err := marketplace.MergesOf(v)
+	merges, err := v.Index().Merges()
 	if err != nil {
 		return nil, err
 	}
@@ -95,13 +95,9 @@ func (c Undo) handedOver(past marketplace.PastView, kept *marketplace.MemberReco
 // copiedContact undoes the details that the kept record has had from the duplicate since the merge.
 func (c Undo) copiedContact(v marketplace.View, kept marketplace.ID, since marketplace.Clock) (marketplace.SetContact, error) {
 	set := marketplace.SetContact{Person: kept}
-	index, ok := marketplace.HelpIndexOf(v).(marketplace.PeopleIndex)
-	if !ok {
-		return set, nil
-	}
 	own, ownErr := marketplace.ContactOf(v, kept)
 	other, otherErr := marketplace.ContactOf(v, c.Duplicate)
-	statements, err := index.Contacts(kept)
+	statements, err := v.Index().Contacts(kept)
 	isNew := func(in marketplace.Ref) bool {
 		return slices.ContainsFunc(statements, func(e *marketplace.Entry) bool { return e.Ref == in && e.Clock > since })
 	}

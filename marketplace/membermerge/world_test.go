@@ -1,7 +1,6 @@
 package membermerge_test
 
 import (
-	"slices"
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
@@ -67,26 +66,18 @@ type view struct {
 	w *world
 }
 
-func (v view) HelpIndex() m.HelpIndex {
-	return index{worldIndex: m.HelpIndexOf(v.PastView).(worldIndex), w: v.w}
+func (v view) Index() m.Index {
+	return index{v.PastView.Index(), v.w}
 }
 
-type worldIndex interface {
-	m.HelpIndex
-	m.PeopleIndex
-	safetyrows.Index
-	Safeguards() m.Safeguards
-}
-
-// index adds the merges, erasures and owners of rooms, which a world does not index.
+// index adds the merges and erasures, which a world does not index.
 type index struct {
-	worldIndex
-	m.MemberIndex
+	m.Index
 	w *world
 }
 
 func (x index) Merges() (m.Merges, error) {
-	all, err := x.Listed(safetyrows.Key{List: safetyrows.Merges})
+	all, err := x.Listed(m.SafetyKey{List: safetyrows.Merges})
 	return m.MergesIn(x.w.System(), all), err
 }
 
@@ -97,8 +88,4 @@ func (x index) Erasures(person m.ID) (all []*m.Entry, _ error) {
 		}
 	}
 	return all, nil
-}
-
-func (x index) RoomsOf(person m.ID) ([]m.ID, error) {
-	return slices.DeleteFunc(x.w.RoomIDs(), func(id m.ID) bool { return x.w.Room(id).HostPerson() != person }), nil
 }

@@ -18,11 +18,10 @@ const kindContact = "contact_changed"
 // log. began is as in [Emails].
 func ContactEmails(v marketplace.View, person marketplace.ID, began marketplace.Instant, sent func(marketplace.NoticeKey) bool) (all []Email, _ error) {
 	sys, now := v.System(), marketplace.InstantOf(v.Now())
-	index, ok := marketplace.HelpIndexOf(v).(marketplace.PeopleIndex)
-	if !ok || sys.HasLeft(person, 0) {
+	if sys.HasLeft(person, 0) {
 		return nil, nil
 	}
-	entries, err := index.Contacts(person)
+	entries, err := v.Index().Contacts(person)
 	if err != nil {
 		return nil, err
 	}

@@ -6,7 +6,6 @@ import (
 
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/notice"
 )
@@ -26,19 +25,16 @@ func newNode(t *testing.T) node {
 
 // contacts adds the node's copies of addresses, which a world does not index.
 type contacts struct {
-	m.HelpIndex
-	m.PeopleIndex
-	safetyrows.Index
+	m.Index
 	w *markettest.World
 }
 
-func (n node) HelpIndex() m.HelpIndex {
-	index := m.HelpIndexOf(n.View)
-	return contacts{index, index.(m.PeopleIndex), index.(safetyrows.Index), n.w}
+func (n node) Index() m.Index {
+	return contacts{n.View.Index(), n.w}
 }
 
 func (c contacts) Contacts(person m.ID) ([]*m.Entry, error) {
-	all, err := c.PeopleIndex.Contacts(person)
+	all, err := c.Index.Contacts(person)
 	for _, written := range c.w.Written() {
 		if f, ok := written.Entry.Fact.(*m.AddressCopied); ok && f.Person == person {
 			all = append(all, written.Entry)

@@ -10,9 +10,16 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// BooksSource is a source that also knows what has been exported. The store is one.
+// BooksSource knows what has been exported. The store is one.
 type BooksSource interface {
 	PaymentBooks(ctx context.Context, org string) (*Books, error)
+}
+
+// View is a query's view, which can also work out rent.
+type View interface {
+	marketplace.View
+	HostRent(host marketplace.ID) (rentpaid.Amounts, error)
+	PaymentBooks(org string) (*Books, error)
 }
 
 // Books is one reading of an organisation's stays and of the lists that it has exported.

@@ -32,7 +32,7 @@ func (m *Month) readAudit(v marketplace.View) (err error) {
 	a, sys := &m.audit, v.System()
 	a.practice = sys.Rehearsal
 	a.formerHosts, a.selfArranged = map[marketplace.ID][]Host{}, map[marketplace.ID]bool{}
-	if a.merges, err = marketplace.MergesOf(v); err != nil {
+	if a.merges, err = v.Index().Merges(); err != nil {
 		return err
 	}
 	a.paidOnOtherList = map[marketplace.ID]marketplace.Pence{}

@@ -138,15 +138,13 @@ func check(t marketplace.PaymentTerms) error {
 
 // factsToChange returns the organisation's statements of one kind, if the actor may add to them.
 func factsToChange(v marketplace.View, org, kind string) (marketplace.PaymentFacts, error) {
+	statements, err := v.Statements(kind)
+	if err != nil {
+		return marketplace.PaymentFacts{}, err
+	}
 	var entries []*marketplace.Entry
-	if source, ok := marketplace.ViewAs[marketplace.StatementView](v); ok {
-		statements, err := source.Statements(kind)
-		if err != nil {
-			return marketplace.PaymentFacts{}, err
-		}
-		for _, s := range statements {
-			entries = append(entries, s.Entry)
-		}
+	for _, s := range statements {
+		entries = append(entries, s.Entry)
 	}
 	facts := marketplace.PaymentFactsOf(v.System(), v.Actor(), entries, org, marketplace.DateOf(v.Now()))
 	return facts, checkMayChange(facts, org)

@@ -142,7 +142,7 @@ func (l List) Decide(v marketplace.View) (drafts []marketplace.Draft, _ error) {
 	if err != nil {
 		return nil, err
 	}
-	if _, reads := marketplace.ViewAs[marketplace.StatementView](v); reads && len(facts.Entries) != l.known {
+	if len(facts.Entries) != l.known {
 		return nil, marketplace.Errorf(marketplace.Changed, "Someone has just exported another list of rent owed. "+
 			"Export this month again, so that nothing is paid twice.")
 	}

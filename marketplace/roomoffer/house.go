@@ -17,8 +17,8 @@ type Rooms interface {
 func SameHouse(ctx context.Context, src Rooms, d *marketplace.RoomDetail) (others []marketplace.RoomDetail, _ error) {
 	var ids []marketplace.ID
 	err := src.WithView(ctx, func(v marketplace.View) (err error) {
-		if index, ok := marketplace.HelpIndexOf(v).(marketplace.MemberIndex); ok && !d.HostPerson().IsZero() {
-			ids, err = index.RoomsOf(d.HostPerson())
+		if !d.HostPerson().IsZero() {
+			ids, err = v.Index().RoomsOf(d.HostPerson())
 		}
 		return err
 	})

@@ -11,7 +11,6 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/region"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/written"
@@ -41,11 +40,7 @@ type Offer struct {
 
 // Decide implements [marketplace.Command].
 func (o Offer) Decide(v marketplace.View) ([]marketplace.Draft, error) {
-	index := marketplace.HelpIndexOf(v)
-	if index == nil {
-		return nil, marketplace.Errorf(marketplace.Unavailable, "The list of postcodes is not available on this computer.")
-	}
-	ref, err := index.Reference()
+	ref, err := v.Index().Reference()
 	if err != nil {
 		return nil, err
 	}
@@ -182,16 +177,15 @@ func (c Claim) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	if err != nil && marketplace.CodeOf(err) != marketplace.NotFound {
 		return nil, err
 	}
-	index, ok := marketplace.HelpIndexOf(v).(safetyrows.Index)
-	if err != nil || !ok || r.Owner != me || home.Owner != me {
+	if err != nil || r.Owner != me || home.Owner != me {
 		return marketplace.ClaimRoom{Room: c.Room}.Decide(v)
 	}
-	rooms, err := index.Rooms(safetyrows.RoomFilter{Hosts: []marketplace.ID{me}})
+	rooms, err := v.Index().Rooms(marketplace.RoomSet{Hosts: []marketplace.ID{me}})
 	if err != nil {
 		return nil, err
 	}
 	all := []marketplace.Command{marketplace.ClaimRoom{Room: r.ID, Home: home.ID}}
-	for _, row := range slices.DeleteFunc(rooms, func(x safetyrows.Room) bool { return x.Home != home.ID || x.ID == r.ID }) {
+	for _, row := range slices.DeleteFunc(rooms, func(x marketplace.RoomPlace) bool { return x.Home != home.ID || x.ID == r.ID }) {
 		other, err := v.Room(row.ID)
 		if err != nil {
 			return nil, err

@@ -27,10 +27,10 @@ type place struct {
 	outcode string
 }
 
-func placeOf(r safetyrows.Room) place { return place{cmp.Or(r.Home, r.ID), r.Outcode} }
+func placeOf(r marketplace.RoomPlace) place { return place{cmp.Or(r.Home, r.ID), r.Outcode} }
 
 // houseOf is placeOf, unless the room's host has moved house. Earlier versions only know placeOf.
-func (d *desk) houseOf(r safetyrows.Room) place {
+func (d *desk) houseOf(r marketplace.RoomPlace) place {
 	house, err := d.index.House(r.Home)
 	d.found(err)
 	return place{cmp.Or(house, r.Home, r.ID), r.Outcode}
@@ -307,7 +307,7 @@ func (c Approve) answersChange(d *desk, host *marketplace.Person) bool {
 func (c Approve) homes(d *desk, person marketplace.ID, list checkList) (places []place, _ error) {
 	rooms := privateRooms(d.roomsOf(person))
 	if !c.Room.IsZero() {
-		rooms = slices.DeleteFunc(rooms, func(r safetyrows.Room) bool { return r.ID != c.Room })
+		rooms = slices.DeleteFunc(rooms, func(r marketplace.RoomPlace) bool { return r.ID != c.Room })
 		if len(rooms) == 0 {
 			return nil, marketplace.Errorf(marketplace.Invalid, "Select one of %s’s own rooms.", d.personName(person)).On("room")
 		}
@@ -328,20 +328,20 @@ func (c Approve) homes(d *desk, person marketplace.ID, list checkList) (places [
 }
 
 // privateRooms returns the rooms that need their host to be approved.
-func privateRooms(rooms []safetyrows.Room) []safetyrows.Room {
-	return slices.DeleteFunc(slices.Clone(rooms), func(r safetyrows.Room) bool {
+func privateRooms(rooms []marketplace.RoomPlace) []marketplace.RoomPlace {
+	return slices.DeleteFunc(slices.Clone(rooms), func(r marketplace.RoomPlace) bool {
 		return r.Supply != marketplace.SupplyHome || r.State == marketplace.RoomRetired
 	})
 }
 
 // isAt reports whether a room is in a place that was visited. A home whose postcode has changed is a new one.
-func (d *desk) isAt(r safetyrows.Room, visited place) bool {
+func (d *desk) isAt(r marketplace.RoomPlace, visited place) bool {
 	if house := d.houseOf(r); house != placeOf(r) {
 		return visited == house
 	}
 	if visited.id.IsZero() {
 		rooms := d.roomsOf(r.Host)
-		first := slices.IndexFunc(rooms, func(x safetyrows.Room) bool { return x.Supply == marketplace.SupplyHome })
+		first := slices.IndexFunc(rooms, func(x marketplace.RoomPlace) bool { return x.Supply == marketplace.SupplyHome })
 		return first >= 0 && placeOf(rooms[first]) == placeOf(r)
 	}
 	return visited.outcode == r.Outcode && (visited.id == r.Home || visited.id == r.ID)

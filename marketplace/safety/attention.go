@@ -91,7 +91,7 @@ func (d *desk) cameEarly(r *marketplace.Room, b *marketplace.Booking) bool {
 }
 
 func (d *desk) displacedBy(s *stop) (all []Displaced) {
-	offers, err := marketplace.HelpIndexOf(d.View).OffersBy(s.person)
+	offers, err := d.index.OffersBy(s.person)
 	d.found(err)
 	for _, id := range offers {
 		o, err := d.Offer(id)

@@ -7,7 +7,6 @@ import (
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/house"
-	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
 // ChangedHome has kept its visit although its address changed, because an earlier version took that for a correction.
@@ -33,7 +32,7 @@ func (d *desk) changedHomes(wanted func(*marketplace.Person) bool) (all []Change
 	}
 	keepsAddress := func(e *marketplace.Entry) bool { return edits[e.Ref] != nil && len(edits[e.Ref].Fields) == 0 }
 	guessed := func(e *marketplace.Entry) bool { return edits[e.Ref] == nil || !edits[e.Ref].Asked }
-	for _, r := range privateRooms(d.rooms(safetyrows.RoomFilter{Homes: slices.Collect(maps.Keys(versions))})) {
+	for _, r := range privateRooms(d.rooms(marketplace.RoomSet{Homes: slices.Collect(maps.Keys(versions))})) {
 		p, addresses := d.sys.Persons[r.Host], slices.DeleteFunc(versions[r.Home], keepsAddress)
 		delete(versions, r.Home) // one question for all its rooms
 		if p == nil || !wanted(p) || d.sys.HasLeft(p.ID, 0) || len(addresses) < 2 || !slices.ContainsFunc(addresses[1:], guessed) {
@@ -47,7 +46,7 @@ func (d *desk) changedHomes(wanted func(*marketplace.Person) bool) (all []Change
 }
 
 // compareWithVisit follows the address that was visited through any corrections that someone has answered for.
-func (d *desk) compareWithVisit(r safetyrows.Room, addresses []*marketplace.Entry, guessed func(*marketplace.Entry) bool) (ChangedHome, bool) {
+func (d *desk) compareWithVisit(r marketplace.RoomPlace, addresses []*marketplace.Entry, guessed func(*marketplace.Entry) bool) (ChangedHome, bool) {
 	visit, home := d.lastVisit(r), ChangedHome{Host: r.Host, Room: r.ID, Name: d.personName(r.Host)}
 	hidden := false
 	for i, e := range addresses {
@@ -76,7 +75,7 @@ func (v visit) covers(change *marketplace.Entry) bool {
 	return change.Clock < v.recorded && (v.repeated || change.Clock.Instant().Date() <= v.on)
 }
 
-func (d *desk) lastVisit(r safetyrows.Room) (last visit) {
+func (d *desk) lastVisit(r marketplace.RoomPlace) (last visit) {
 	var list checkList
 	for _, e := range d.approvalEntries(r.Host) {
 		before, was := slices.Clone(list), last

@@ -18,7 +18,7 @@ func (g Guards) RoomClearance(v marketplace.View, r *marketplace.Room) (marketpl
 }
 
 // RowClearance is RoomClearance for a room that has not been folded.
-func (Guards) RowClearance(v marketplace.View, r safetyrows.Room) (marketplace.Clearance, error) {
+func (Guards) RowClearance(v marketplace.View, r marketplace.RoomPlace) (marketplace.Clearance, error) {
 	return withDesk(v, func(d *desk) (marketplace.Clearance, error) {
 		if !isStaff(d.me) {
 			return marketplace.Clearance{}, nil
@@ -34,11 +34,11 @@ func (Guards) RowClearance(v marketplace.View, r safetyrows.Room) (marketplace.C
 
 // OfferClearance implements [marketplace.Safeguards].
 func (g Guards) OfferClearance(v marketplace.View, o *marketplace.Offer) (marketplace.Clearance, error) {
-	return g.HelpClearance(v, safetyrows.Offer{Volunteer: o.Facts.Volunteer, Kind: o.Facts.Kind})
+	return g.HelpClearance(v, marketplace.OfferedHelp{Volunteer: o.Facts.Volunteer, Kind: o.Facts.Kind})
 }
 
 // HelpClearance is OfferClearance for an offer that has not been folded.
-func (Guards) HelpClearance(v marketplace.View, o safetyrows.Offer) (marketplace.Clearance, error) {
+func (Guards) HelpClearance(v marketplace.View, o marketplace.OfferedHelp) (marketplace.Clearance, error) {
 	return withDesk(v, func(d *desk) (marketplace.Clearance, error) {
 		if !isStaff(d.me) {
 			return marketplace.Clearance{}, nil
@@ -77,11 +77,10 @@ func (Guards) ConfirmCautions(v marketplace.View, r *marketplace.Room, b *market
 }
 
 func (d *desk) stopsMayBeAhead() bool {
-	index, ok := d.index.(safetyrows.Ahead)
-	if !ok || !isStaff(d.me) {
+	if !isStaff(d.me) {
 		return false
 	}
-	may, err := index.StopsMayBeAhead()
+	may, err := d.index.StopsMayBeAhead()
 	return d.found(err) && may
 }
 
@@ -90,8 +89,8 @@ const StopsAwaited = "This computer does not yet know which rooms and volunteers
 	"Check with a coordinator before you confirm a booking or ask a volunteer."
 
 // StoppedRooms selects the rooms that are stopped. It is nil if there are no stops.
-func (Guards) StoppedRooms(v marketplace.View) (*safetyrows.RoomFilter, error) {
-	return withDesk(v, func(d *desk) (*safetyrows.RoomFilter, error) {
+func (Guards) StoppedRooms(v marketplace.View) (*marketplace.RoomSet, error) {
+	return withDesk(v, func(d *desk) (*marketplace.RoomSet, error) {
 		if stops := d.stops(); len(stops.all) > 0 {
 			return &stops.filter, nil
 		}
@@ -146,7 +145,7 @@ func (Guards) LastIncidents(v marketplace.View) (map[marketplace.ID]marketplace.
 // StoppedOn returns the day on which a room was stopped, or zero.
 func (Guards) StoppedOn(v marketplace.View, room marketplace.ID) (marketplace.Date, error) {
 	return withDesk(v, func(d *desk) (marketplace.Date, error) {
-		rows := d.rooms(safetyrows.RoomFilter{IDs: ids(room)})
+		rows := d.rooms(marketplace.RoomSet{IDs: ids(room)})
 		for _, s := range d.stops().all {
 			if slices.ContainsFunc(rows, s.covers) {
 				return s.since.Date(), nil

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/keptaway"
 	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
@@ -40,7 +39,7 @@ func (g Guards) BooksLate(v marketplace.View, guests []marketplace.ID, nights ma
 // stay is a booking with its room.
 type stay struct {
 	*marketplace.Booking
-	room safetyrows.Room
+	room marketplace.RoomPlace
 	open bool
 }
 
@@ -103,12 +102,8 @@ func (d *desk) staysOf(guests []marketplace.ID) map[marketplace.ID][]stay {
 	return all
 }
 
-func (d *desk) ties(guests []marketplace.ID) []keptaway.Tie {
-	index, ok := d.index.(keptaway.Index)
-	if !ok {
-		return nil
-	}
-	ties, err := index.Ties(guests)
+func (d *desk) ties(guests []marketplace.ID) []marketplace.Tie {
+	ties, err := d.index.Ties(guests)
 	d.found(err)
 	return ties
 }

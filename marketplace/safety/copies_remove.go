@@ -6,7 +6,6 @@ import (
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/leaverrows"
 	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
@@ -131,8 +130,8 @@ func (c RemoveComputers) Decide(v marketplace.View) ([]marketplace.Draft, error)
 		for _, id := range theirs.computers {
 			all.Commands = append(all.Commands, marketplace.RevokeDevice{Device: id})
 		}
-		if index, ok := d.index.(leaverrows.Index); ok && d.me.Roles.Has(marketplace.RoleRegistrar) {
-			kept, err := index.KeptOn(theirs.computers)
+		if d.me.Roles.Has(marketplace.RoleRegistrar) {
+			kept, err := d.index.KeptOn(theirs.computers)
 			d.found(err)
 			for _, takeOver := range kept {
 				all.Commands = append(all.Commands, takeOver)

@@ -16,8 +16,6 @@ type countingView struct {
 	opened int
 }
 
-func (v *countingView) HelpIndex() marketplace.HelpIndex { return marketplace.HelpIndexOf(v.View) }
-
 func (v *countingView) Opened(ref marketplace.Ref) (map[marketplace.Field]string, error) {
 	v.opened++
 	return v.View.Opened(ref)
@@ -26,7 +24,7 @@ func (v *countingView) Opened(ref marketplace.Ref) (map[marketplace.Field]string
 func TestAnApprovalIsDecryptedOnArrivalOnlyToMergeIt(t *testing.T) {
 	w := markettest.NewWorld(t)
 	lead, host := w.Join("Lea Lead", "RA2", marketplace.RoleLead), w.Join("Hana Host", "RA2", marketplace.RoleHost)
-	changes := &safetyrows.Changes{Lists: []safetyrows.Key{{List: safetyrows.Approvals, About: host.Person}}}
+	changes := &safetyrows.Changes{Lists: []marketplace.SafetyKey{{List: safetyrows.Approvals, About: host.Person}}}
 	for i, check := range []safety.Checks{safety.CheckIdentity, safety.CheckReference} {
 		w.Founder.Do(safety.Approve{People: []marketplace.ID{host.Person}, Checks: check})
 		v := &countingView{View: lead.View()}

@@ -7,7 +7,6 @@ import (
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/house"
-	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
 // cover is what a stop applies to. It only grows: each computer adds the addresses that it alone can read.
@@ -42,13 +41,13 @@ func (c *cover) size() int {
 	return len(c.rooms) + len(c.homes) + len(c.addresses) + len(c.outcodes) + len(c.hidden)
 }
 
-func (c *cover) covers(r safetyrows.Room) bool {
+func (c *cover) covers(r marketplace.RoomPlace) bool {
 	return !r.Host.IsZero() && r.Host == c.person || slices.Contains(c.duplicates, r.Host) ||
 		slices.Contains(c.homes, r.Home) || slices.Contains(c.rooms, r.ID)
 }
 
-func (c *cover) filter() safetyrows.RoomFilter {
-	return safetyrows.RoomFilter{Hosts: with(c.duplicates, c.person), Homes: c.homes, IDs: c.rooms}
+func (c *cover) filter() marketplace.RoomSet {
+	return marketplace.RoomSet{Hosts: with(c.duplicates, c.person), Homes: c.homes, IDs: c.rooms}
 }
 
 // coverFor returns what a stop on a member or a room would cover.
@@ -85,7 +84,7 @@ func (d *desk) withHousehold(c cover) cover {
 	}
 	d.takeAll(&c, c.filter())
 	if len(c.addresses) > 0 {
-		d.takeAll(&c, safetyrows.RoomFilter{Hosts: staff})
+		d.takeAll(&c, marketplace.RoomSet{Hosts: staff})
 	}
 	return c
 }
@@ -94,19 +93,19 @@ func (d *desk) withHousehold(c cover) cover {
 func (d *desk) widened(c cover) cover {
 	d.takeAll(&c, c.filter())
 	if len(c.addresses) > 0 {
-		d.takeAll(&c, safetyrows.RoomFilter{Outcodes: c.outcodes})
+		d.takeAll(&c, marketplace.RoomSet{Outcodes: c.outcodes})
 	}
 	return c
 }
 
-func (d *desk) takeAll(c *cover, filter safetyrows.RoomFilter) {
+func (d *desk) takeAll(c *cover, filter marketplace.RoomSet) {
 	for _, r := range d.rooms(filter) {
 		d.takeIn(c, r)
 	}
 }
 
 // takeIn adds a private room's home to a cover, if the room is covered already or is at one of its addresses.
-func (d *desk) takeIn(c *cover, r safetyrows.Room) {
+func (d *desk) takeIn(c *cover, r marketplace.RoomPlace) {
 	covered := c.covers(r)
 	if r.Supply != marketplace.SupplyHome || !covered && (len(c.addresses) == 0 || !slices.Contains(c.outcodes, r.Outcode)) {
 		return
@@ -120,7 +119,7 @@ func (d *desk) takeIn(c *cover, r safetyrows.Room) {
 }
 
 // addressOf returns a room's address as a stop stores it. A lead may have it from the listing or from a host's acceptance.
-func (d *desk) addressOf(r safetyrows.Room) string {
+func (d *desk) addressOf(r marketplace.RoomPlace) string {
 	address, known := d.addresses[r.ID]
 	if known || r.Home.IsZero() {
 		return address

@@ -19,7 +19,7 @@ func (Guards) Duties(v marketplace.View, changes *safetyrows.Changes) ([]marketp
 		if !isStaff(d.me) {
 			return nil
 		}
-		changed := map[safetyrows.List][]marketplace.ID{}
+		changed := map[marketplace.SafetyList][]marketplace.ID{}
 		for _, key := range changes.Lists {
 			changed[key.List] = append(changed[key.List], key.About)
 		}
@@ -82,7 +82,7 @@ func (d *desk) level(device marketplace.DeviceID) older.Level {
 
 func (d *desk) seesStops(device marketplace.DeviceID) bool { return d.level(device) >= older.SeesStops }
 
-func (d *desk) keepApprovals(changed map[safetyrows.List][]marketplace.ID) {
+func (d *desk) keepApprovals(changed map[marketplace.SafetyList][]marketplace.ID) {
 	people := changed[safetyrows.Approvals]
 	if len(changed[safetyrows.Policies]) > 0 {
 		for _, e := range d.listed(safetyrows.Approvals, marketplace.ID{}) {
@@ -106,7 +106,7 @@ func (d *desk) keepStops(changes *safetyrows.Changes, changed []marketplace.ID) 
 	if len(d.stops().all) == 0 {
 		return
 	}
-	rooms := d.rooms(safetyrows.RoomFilter{IDs: changes.Rooms, Homes: changes.Homes})
+	rooms := d.rooms(marketplace.RoomSet{IDs: changes.Rooms, Homes: changes.Homes})
 	for _, s := range d.stops().all {
 		wider, isNew := s.cover, slices.Contains(changed, s.id)
 		for _, r := range rooms {

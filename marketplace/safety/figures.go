@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
 // Period selects the records for [FiguresOf].
@@ -121,11 +120,7 @@ func (c *counter) countAnswers() {
 
 // countStays adds the guests and hosts about whom nothing has been recorded.
 func (c *counter) countStays() {
-	index, ok := c.index.(safetyrows.Lodgings)
-	if !ok {
-		return
-	}
-	lodgings, err := index.Lodgings(marketplace.Range{From: c.period.Days.From, To: min(c.period.Days.To, c.today)})
+	lodgings, err := c.index.Lodgings(marketplace.Range{From: c.period.Days.From, To: min(c.period.Days.To, c.today)})
 	c.found(err)
 	unanswered, homes := map[marketplace.ID]bool{}, map[marketplace.ID]bool{}
 	withUnapproved := map[marketplace.ID]bool{}  // has every guest

@@ -161,9 +161,9 @@ func (s *stop) readGuests(f fields) {
 
 // KeptAwayDuties lists each stop's guests and sends its orders. changed holds the guests whose plans have changed.
 func (Guards) KeptAwayDuties(
-	v marketplace.View, index keptaway.Index, changes *safetyrows.Changes, changed map[marketplace.ID]bool,
+	v marketplace.View, index marketplace.TieIndex, changes *safetyrows.Changes, changed map[marketplace.ID]bool,
 ) ([]marketplace.Draft, error) {
-	everyone := changes.Members || slices.ContainsFunc(changes.Lists, func(k safetyrows.Key) bool {
+	everyone := changes.Members || slices.ContainsFunc(changes.Lists, func(k marketplace.SafetyKey) bool {
 		return k.List == safetyrows.Stops || k.List == safetyrows.Merges || k.List == safetyrows.Incidents
 	})
 	if !isStaff(v.Actor()) || !everyone && len(changed) == 0 {
@@ -214,7 +214,7 @@ func (d *desk) followJoins(s *stop, wanted func(guest marketplace.ID) bool) {
 	}
 }
 
-func (d *desk) listGuests(index keptaway.Index, s *stop, ties []keptaway.Tie) {
+func (d *desk) listGuests(index marketplace.TieIndex, s *stop, ties []marketplace.Tie) {
 	var guests []marketplace.ID
 	for _, t := range ties {
 		if t.Room.Host = t.Person; s.covers(t.Room) && s.guests[t.Guest] == nil {
@@ -256,7 +256,7 @@ func (d *desk) addToStop(s *stop, content fields) {
 	d.add(s.thread, 0, s.hidden, content)
 }
 
-func (d *desk) sendOrders(index keptaway.Index, s *stop, wanted func(guest marketplace.ID) bool) {
+func (d *desk) sendOrders(index marketplace.TieIndex, s *stop, wanted func(guest marketplace.ID) bool) {
 	var sent []string
 	for _, guest := range slices.SortedFunc(maps.Keys(s.guests), compareIDs) {
 		if wanted(guest) && len(sent) < guestsInANote { // the rest go in the next round
@@ -269,7 +269,7 @@ func (d *desk) sendOrders(index keptaway.Index, s *stop, wanted func(guest marke
 }
 
 // sendOrder drafts an order for the computers that lack it, and returns a receipt for each.
-func (d *desk) sendOrder(index keptaway.Index, s *stop, guest marketplace.ID) (receipts []string) {
+func (d *desk) sendOrder(index marketplace.TieIndex, s *stop, guest marketplace.ID) (receipts []string) {
 	ties, err := index.Ties(ids(guest))
 	d.found(err)
 	if a, err := d.Arrival(guest); d.found(err) && max(a.LandsSince, a.AirportSince) >= s.since {

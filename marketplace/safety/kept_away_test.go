@@ -14,22 +14,22 @@ import (
 
 // ties is the store's index of who hosts or helps each guest.
 type ties struct {
-	keptaway.Index
-	all []keptaway.Tie
+	m.TieIndex
+	all []m.Tie
 }
 
-func (x ties) Ties(guests []m.ID) ([]keptaway.Tie, error) {
-	return slices.DeleteFunc(slices.Clone(x.all), func(t keptaway.Tie) bool { return !slices.Contains(guests, t.Guest) }), nil
+func (x ties) Ties(guests []m.ID) ([]m.Tie, error) {
+	return slices.DeleteFunc(slices.Clone(x.all), func(t m.Tie) bool { return !slices.Contains(guests, t.Guest) }), nil
 }
 
-func (x ties) TiedGuests(safetyrows.RoomFilter) (guests []m.ID, _ error) {
+func (x ties) TiedGuests(m.RoomSet) (guests []m.ID, _ error) {
 	for _, t := range x.all {
 		guests = append(guests, t.Guest)
 	}
 	return guests, nil
 }
 
-func (ties) Changes(m.ID) ([]keptaway.Change, error) { return nil, nil }
+func (ties) Changes(m.ID) ([]m.GuestChange, error) { return nil, nil }
 
 // keyHolder also opens what is sealed to its computer's bare key, which a world does not.
 type keyHolder struct {
@@ -51,12 +51,12 @@ func (v keyHolder) Opened(ref m.Ref) (map[m.Field]string, error) {
 }
 
 // keepAway does a computer's duties towards Ada, who is Hana's guest, until none are left.
-func (s *scheme) keepAway(d *markettest.Device, others ...keptaway.Tie) {
+func (s *scheme) keepAway(d *markettest.Device, others ...m.Tie) {
 	s.t.Helper()
 	for id, device := range s.System().Devices {
 		copy(device.Recipient[:], id[:])
 	}
-	index := ties{all: []keptaway.Tie{{Guest: s.ada, Person: s.hana.Person, Open: true, Hosted: true, MayGrow: true}}}
+	index := ties{all: []m.Tie{{Guest: s.ada, Person: s.hana.Person, Open: true, Hosted: true, MayGrow: true}}}
 	index.all = append(index.all, others...)
 	for range 5 {
 		drafts, err := safety.Guards{}.KeptAwayDuties(d.View(), index, &safetyrows.Changes{Members: true}, nil)

@@ -6,18 +6,17 @@ import (
 
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/keptaway"
 )
 
 // KeptFromNotes returns who must not read the notes on the records of one guest or member. A note about a member or
 // nobody can mention any guest, so it is kept from everyone who is kept from one.
-func (g Guards) KeptFromNotes(v marketplace.View, index keptaway.Index, records []marketplace.ID) (diary.Exclusion, error) {
+func (g Guards) KeptFromNotes(v marketplace.View, index marketplace.TieIndex, records []marketplace.ID) (marketplace.Exclusion, error) {
 	rule, err := g.KeptAway(v)
 	if err != nil {
-		return diary.Exclusion{}, err
+		return marketplace.Exclusion{}, err
 	}
-	return withDesk(v, func(d *desk) (diary.Exclusion, error) {
-		x := diary.Exclusion{Computers: slices.Collect(maps.Keys(d.unconfirmed())), Ended: rule.Ended}
+	return withDesk(v, func(d *desk) (marketplace.Exclusion, error) {
+		x := marketplace.Exclusion{Computers: slices.Collect(maps.Keys(d.unconfirmed())), Ended: rule.Ended}
 		guests := records
 		isMember := d.sys.Persons[records[0]] != nil
 		if isMember || records[0] == diary.Nobody {

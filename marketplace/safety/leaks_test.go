@@ -6,7 +6,6 @@ import (
 
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/keptaway"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -17,7 +16,7 @@ func TestStoppingAGuestsLeadWarnsOfOlderComputersUntilTheyAreUpdated(t *testing.
 	other.Write(m.Draft{Fact: &m.DeviceUpdated{}})
 	s.lea.Do(m.NameTeam{Arrival: s.ada, Role: m.TeamLead, Person: stopped.Person})
 	s.cora.Do(safety.StopPlacements{Subject: stopped.Person})
-	s.keepAway(s.lea, keptaway.Tie{Guest: s.ada, Person: stopped.Person, Open: true})
+	s.keepAway(s.lea, m.Tie{Guest: s.ada, Person: stopped.Person, Open: true})
 	s.lea.Do(m.NameTeam{Arrival: s.ada, Role: m.TeamLead, Person: s.lea.Person})
 	expect.Equal(t, s.attention(s.lea).Leaks[0].Guests, []m.ID{s.ada})
 	expect.Len(t, s.attention(s.otto).Leaks, 0) // a lead at another trust

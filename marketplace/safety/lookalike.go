@@ -6,7 +6,6 @@ import (
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -20,7 +19,7 @@ type Lookalikes struct {
 
 // CheckLookalikes compares some people, and the hosts of some rooms, with the stops that the actor may know of.
 func CheckLookalikes(v marketplace.View, people, rooms []marketplace.ID) (Lookalikes, error) {
-	if _, ok := marketplace.HelpIndexOf(v).(safetyrows.Index); !ok || !isStaff(v.Actor()) {
+	if !isStaff(v.Actor()) {
 		return Lookalikes{}, nil
 	}
 	return withDesk(v, func(d *desk) (found Lookalikes, _ error) {
@@ -30,7 +29,7 @@ func CheckLookalikes(v marketplace.View, people, rooms []marketplace.ID) (Lookal
 		if len(rooms) == 0 {
 			return found, nil
 		}
-		for _, row := range d.rooms(safetyrows.RoomFilter{IDs: rooms}) {
+		for _, row := range d.rooms(marketplace.RoomSet{IDs: rooms}) {
 			if row.Supply != marketplace.SupplyHome || d.stops().covers(row) {
 				continue
 			}
@@ -112,7 +111,7 @@ func (d *desk) awaitedHost(room marketplace.ID) (host marketplace.RoomContact) {
 }
 
 func (d *desk) isAwaited(room marketplace.ID) bool {
-	all, err := d.index.Statements(marketplace.HostAwaited{}.Kind())
+	all, err := d.Statements(marketplace.HostAwaited{}.Kind())
 	return d.found(err) && slices.ContainsFunc(all, func(e marketplace.Statement) bool {
 		awaited, ok := e.Fact.(*marketplace.HostAwaited)
 		return ok && awaited.Room == room

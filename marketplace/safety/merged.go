@@ -6,7 +6,6 @@ import (
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/house"
-	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
 // What stops, incidents and approvals make of two records of one member. Stops and incidents keep the record that they
@@ -14,7 +13,7 @@ import (
 
 func (d *desk) merges() marketplace.Merges {
 	if d.merged == nil {
-		merges, err := marketplace.MergesOf(d.View)
+		merges, err := d.View.Index().Merges()
 		d.found(err)
 		d.merged = &merges
 	}
@@ -110,7 +109,7 @@ type CarryVisit struct{ From, To marketplace.ID }
 // Decide implements [marketplace.Command].
 func (c CarryVisit) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	return decide(v, func(d *desk) error {
-		from, to := d.rooms(safetyrows.RoomFilter{IDs: ids(c.From)}), d.rooms(safetyrows.RoomFilter{IDs: ids(c.To)})
+		from, to := d.rooms(marketplace.RoomSet{IDs: ids(c.From)}), d.rooms(marketplace.RoomSet{IDs: ids(c.To)})
 		if len(from) == 0 || len(to) == 0 || from[0].Host != to[0].Host || from[0].Outcode != to[0].Outcode || !d.mayRecordFor(to[0].Host) {
 			return nil
 		}

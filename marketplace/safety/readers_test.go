@@ -5,7 +5,6 @@ import (
 
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/safety"
 )
@@ -65,8 +64,8 @@ func TestOnlyLeadsSeeClearances(t *testing.T) {
 	s := newScheme(t)
 	expect.Equal(t, s.clearance(s.vic, s.room), m.Clearance{})
 	expect.Equal(t, read(s, s.hana, safety.Guards{}.OfferClearance, s.Offer(s.offer)), m.Clearance{})
-	expect.Contains(t, read(s, s.lea, safety.Guards{}.RowClearance, safetyrows.Room{Supply: m.SupplyHome}).Unapproved, "Nobody is named")
-	expect.Equal(t, read(s, s.lea, safety.Guards{}.RowClearance, safetyrows.Room{Supply: m.SupplyTrust}).Unapproved, "")
+	expect.Contains(t, read(s, s.lea, safety.Guards{}.RowClearance, m.RoomPlace{Supply: m.SupplyHome}).Unapproved, "Nobody is named")
+	expect.Equal(t, read(s, s.lea, safety.Guards{}.RowClearance, m.RoomPlace{Supply: m.SupplyTrust}).Unapproved, "")
 }
 
 func TestALeadWhoLacksTheStopsIsWarnedBeforeConfirming(t *testing.T) {

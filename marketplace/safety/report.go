@@ -8,7 +8,6 @@ import (
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/keptaway"
 )
 
 // matter is what an incident is about.
@@ -111,10 +110,8 @@ func (d *desk) matterOfGuest(a *marketplace.Arrival) matter {
 // around returns everyone whom a report from a guest's side may be about: her hosts and volunteers, past and present.
 func (d *desk) around(guest marketplace.ID) []marketplace.ID {
 	people, err := marketplace.HostsOf(d.View, guest)
-	if index, ok := marketplace.HelpIndexOf(d.View).(keptaway.Index); d.found(err) && ok {
-		ties, err := index.Ties(ids(guest))
-		d.found(err)
-		for _, t := range ties {
+	if d.found(err) {
+		for _, t := range d.ties(ids(guest)) {
 			if helped := !t.Agreement.IsZero() && t.Room.ID.IsZero(); (t.Hosted || helped) && t.Person != d.me.Person {
 				people = append(people, d.merges().Kept(t.Person))
 			}
@@ -167,7 +164,7 @@ func (d *desk) namesSentFor(m *matter) string {
 	var names []string
 	if m.party == d.me.Person {
 		if _, b, err := d.booking(m.booking); d.found(err) {
-			names, err = b.CurrentNames(d.View)
+			names, err = d.View.Index().GuestNames(b)
 			d.found(err)
 		} else if _, p, err := d.pairing(m.pairing); d.found(err) {
 			sent = d.open(p.NamesIn())
@@ -370,7 +367,7 @@ const topicSafeguarding = "safeguarding"
 
 // safeguardingContact is empty if the trust has not named one.
 func (d *desk) safeguardingContact(org string) (contact string) {
-	all, err := d.index.Statements(marketplace.WordsSet{}.Kind())
+	all, err := d.Statements(marketplace.WordsSet{}.Kind())
 	d.found(err)
 	for _, p := range marketplace.WordsOf(d.sys, all, org, d.today).For(org, topicSafeguarding, marketplace.English) {
 		contact = "Safeguarding contact: " + strings.TrimRight(p.Text, ". \n") + "."
@@ -390,7 +387,7 @@ func (d *desk) nobodyCanRead(m *matter) string {
 }
 
 func (d *desk) guardianAdvice(m *matter) string {
-	statements, err := d.index.Statements(marketplace.GuardianNamed{}.Kind())
+	statements, err := d.Statements(marketplace.GuardianNamed{}.Kind())
 	d.found(err)
 	var guardians []string
 	for _, g := range marketplace.GuardiansOf(d.sys, statements, d.today) {

@@ -14,7 +14,6 @@ import (
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
 // Source gives a snapshot to read. The store is one.
@@ -39,7 +38,7 @@ func ReadAll[A any](ctx context.Context, src Source, query func(marketplace.View
 // desk is a view with its index. A failed lookup gives an empty value and sets err.
 type desk struct {
 	marketplace.View
-	index safetyrows.Index
+	index marketplace.Index
 	sys   *marketplace.System
 	me    marketplace.Actor
 	now   marketplace.Instant
@@ -59,12 +58,8 @@ type desk struct {
 func (d *desk) Unwrap() marketplace.View { return d.View }
 
 func withDesk[T any](v marketplace.View, f func(*desk) (T, error)) (none T, _ error) {
-	index, ok := marketplace.HelpIndexOf(v).(safetyrows.Index)
-	if !ok {
-		return none, marketplace.Errorf(marketplace.Unavailable, "Safety records are not available on this computer.")
-	}
 	now := marketplace.InstantOf(v.Now())
-	d := &desk{View: v, index: index, sys: v.System(), me: v.Actor(), now: now, today: now.Date()}
+	d := &desk{View: v, index: v.Index(), sys: v.System(), me: v.Actor(), now: now, today: now.Date()}
 	answer, err := f(d)
 	if err = cmp.Or(d.err, err); err != nil {
 		return none, err
@@ -104,20 +99,20 @@ func cached[T any](d *desk, key any, build func() T) T {
 	return value
 }
 
-func (d *desk) listed(list safetyrows.List, about marketplace.ID) []*marketplace.Entry {
-	entries, err := d.index.Listed(safetyrows.Key{List: list, About: about})
+func (d *desk) listed(list marketplace.SafetyList, about marketplace.ID) []*marketplace.Entry {
+	entries, err := d.index.Listed(marketplace.SafetyKey{List: list, About: about})
 	d.found(err)
 	return entries
 }
 
-func (d *desk) rooms(filter safetyrows.RoomFilter) []safetyrows.Room {
+func (d *desk) rooms(filter marketplace.RoomSet) []marketplace.RoomPlace {
 	rooms, err := d.index.Rooms(filter)
 	d.found(err)
 	return rooms
 }
 
-func (d *desk) roomsOf(host marketplace.ID) []safetyrows.Room {
-	return d.rooms(safetyrows.RoomFilter{Hosts: ids(host)})
+func (d *desk) roomsOf(host marketplace.ID) []marketplace.RoomPlace {
+	return d.rooms(marketplace.RoomSet{Hosts: ids(host)})
 }
 
 func (d *desk) open(ref marketplace.Ref) fields {

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
 // Standing says whether someone is approved.
@@ -35,7 +34,7 @@ func (d *desk) standing(until marketplace.Date) Standing {
 }
 
 // hostUntil returns the last day on which a room's host is approved for it, or zero.
-func (d *desk) hostUntil(r safetyrows.Room) marketplace.Date {
+func (d *desk) hostUntil(r marketplace.RoomPlace) marketplace.Date {
 	f := d.approved(r.Host)
 	until := f.AnyHome
 	for _, h := range f.Homes {
@@ -55,7 +54,7 @@ func lastHostingDay(f *marketplace.MemberChecked) marketplace.Date {
 	return until
 }
 
-func (d *desk) volunteerUntil(o safetyrows.Offer) marketplace.Date {
+func (d *desk) volunteerUntil(o marketplace.OfferedHelp) marketplace.Date {
 	approved := d.approved(d.merges().Kept(o.Volunteer))
 	if o.Kind == marketplace.OfferPickup {
 		return approved.Driver
@@ -63,7 +62,7 @@ func (d *desk) volunteerUntil(o safetyrows.Offer) marketplace.Date {
 	return approved.Volunteer
 }
 
-func (d *desk) hostWarning(r safetyrows.Room) string {
+func (d *desk) hostWarning(r marketplace.RoomPlace) string {
 	switch {
 	case r.Supply != marketplace.SupplyHome:
 		return ""
@@ -77,7 +76,7 @@ func (d *desk) hostWarning(r safetyrows.Room) string {
 	return d.warning("host", until)
 }
 
-func (d *desk) volunteerWarning(o safetyrows.Offer) string {
+func (d *desk) volunteerWarning(o marketplace.OfferedHelp) string {
 	if o.Kind == marketplace.OfferPickup {
 		return d.warning("driver", d.volunteerUntil(o))
 	}
@@ -160,7 +159,7 @@ func ApprovalOf(v marketplace.View, person marketplace.ID) (Approval, error) {
 
 // OwnHelpApproval returns where the actor stands as a volunteer or driver, whatever rooms they also offer.
 func OwnHelpApproval(v marketplace.View) (Approval, error) {
-	asHelper := func(d *desk, p *marketplace.Person, _ []safetyrows.Room, offers []safetyrows.Offer) Approval {
+	asHelper := func(d *desk, p *marketplace.Person, _ []marketplace.RoomPlace, offers []marketplace.OfferedHelp) Approval {
 		helper := *p
 		helper.Roles &^= marketplace.RoleHost
 		return d.approval(&helper, nil, offers)
@@ -179,7 +178,7 @@ func (d *desk) approvals(wanted func(*marketplace.Person) bool) []Approval {
 }
 
 // judge works out where someone stands from what they offer.
-type judge func(*desk, *marketplace.Person, []safetyrows.Room, []safetyrows.Offer) Approval
+type judge func(*desk, *marketplace.Person, []marketplace.RoomPlace, []marketplace.OfferedHelp) Approval
 
 func (d *desk) approvalsBy(approval judge, wanted func(*marketplace.Person) bool) (all []Approval) {
 	var people, duplicates []marketplace.ID
@@ -192,8 +191,8 @@ func (d *desk) approvalsBy(approval judge, wanted func(*marketplace.Person) bool
 	if len(people) == 0 {
 		return nil
 	}
-	rooms, offers := map[marketplace.ID][]safetyrows.Room{}, map[marketplace.ID][]safetyrows.Offer{}
-	for _, r := range d.rooms(safetyrows.RoomFilter{Hosts: people}) {
+	rooms, offers := map[marketplace.ID][]marketplace.RoomPlace{}, map[marketplace.ID][]marketplace.OfferedHelp{}
+	for _, r := range d.rooms(marketplace.RoomSet{Hosts: people}) {
 		rooms[r.Host] = append(rooms[r.Host], r)
 	}
 	offered, err := d.index.Offers(append(duplicates, people...))
@@ -212,7 +211,7 @@ func (d *desk) approvalsBy(approval judge, wanted func(*marketplace.Person) bool
 }
 
 // approval judges someone by what they offer or, until they offer anything, by their roles.
-func (d *desk) approval(p *marketplace.Person, rooms []safetyrows.Room, offers []safetyrows.Offer) Approval {
+func (d *desk) approval(p *marketplace.Person, rooms []marketplace.RoomPlace, offers []marketplace.OfferedHelp) Approval {
 	a, policy := Approval{Person: p.ID, Org: p.Org, Until: marketplace.MaxDate}, d.policy()
 	needs := func(as *bool, checks Checks, until marketplace.Date) {
 		*as, a.Needed, a.Until = true, a.Needed|checks, min(a.Until, until)
@@ -220,7 +219,7 @@ func (d *desk) approval(p *marketplace.Person, rooms []safetyrows.Room, offers [
 	isNew := len(rooms)+len(offers) == 0
 	isComputer := isNew && p.Roles == marketplace.RoleVolunteer && d.sys.IsAlwaysOn(p.ID, d.personName(p.ID))
 	if isNew && p.Roles.Has(marketplace.RoleVolunteer) && !isComputer {
-		offers = []safetyrows.Offer{{Volunteer: p.ID}}
+		offers = []marketplace.OfferedHelp{{Volunteer: p.ID}}
 	}
 	if isNew && p.Roles.Has(marketplace.RoleHost) {
 		needs(&a.Host, policy.Host, lastHostingDay(d.approved(p.ID)))

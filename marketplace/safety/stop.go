@@ -35,12 +35,12 @@ func (c *cover) subject() marketplace.ID {
 type stopList struct {
 	all                   []*stop
 	people, homes, rooms  map[marketplace.ID]bool
-	filter                safetyrows.RoomFilter // the same, for the index
-	awaited               bool                  // some have not been encrypted for this computer yet
-	resumedButStillStored []*thread             // see eraseResumed
+	filter                marketplace.RoomSet // the same, for the index
+	awaited               bool                // some have not been encrypted for this computer yet
+	resumedButStillStored []*thread           // see eraseResumed
 }
 
-func (l *stopList) covers(r safetyrows.Room) bool {
+func (l *stopList) covers(r marketplace.RoomPlace) bool {
 	return l.people[r.Host] || l.homes[r.Home] || l.rooms[r.ID]
 }
 

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
 // thread is the notes of one stop, one incident or one booking's answers.
@@ -39,7 +38,7 @@ func (d *desk) threads(topic marketplace.NoteTopic, id marketplace.ID) (all []*t
 		org string // the fold lets the leads of this trust write, so another trust's notes are another thread
 	}
 	threads := map[key]*thread{}
-	for _, e := range d.listed(safetyrows.List(topic), id) {
+	for _, e := range d.listed(marketplace.SafetyList(topic), id) {
 		f := factOf(e)
 		k := key{cmp.Or(f.Thread, e.Subject), f.Org}
 		if threads[k] == nil {

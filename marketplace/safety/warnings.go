@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
 // Warning is an open incident, or unhappy answers that nobody has followed up.
@@ -20,7 +19,7 @@ type Warning struct {
 //
 // The difference is for fairness: a host's report about one guest is on his record, but is no warning for the next guest.
 func WarningsAbout(v marketplace.View, record marketplace.ID, subjects ...marketplace.ID) ([]Warning, error) {
-	if _, ok := marketplace.HelpIndexOf(v).(safetyrows.Index); !ok || !isStaff(v.Actor()) {
+	if !isStaff(v.Actor()) {
 		return nil, nil
 	}
 	return withDesk(v, func(d *desk) (all []Warning, _ error) {
@@ -47,17 +46,13 @@ type openWarning struct {
 
 // openWarnings reads them once for each snapshot, because a proposal asks about thousands of rooms.
 func (d *desk) openWarnings() []*openWarning {
-	index, ok := d.index.(safetyrows.Snapshot)
-	if !ok {
-		return d.readWarnings()
-	}
 	type key struct{ reader marketplace.Actor }
-	all, known := index.Memo()[key{d.me}].([]*openWarning)
+	all, known := d.index.Memo()[key{d.me}].([]*openWarning)
 	if !known {
 		all = d.readWarnings()
 	}
 	if !known && d.err == nil {
-		index.Memo()[key{d.me}] = all
+		d.index.Memo()[key{d.me}] = all
 	}
 	return all
 }
@@ -91,7 +86,7 @@ func (d *desk) coverRooms(all []*openWarning) {
 	if len(hosts) == 0 {
 		return
 	}
-	for _, r := range d.rooms(safetyrows.RoomFilter{Hosts: hosts}) {
+	for _, r := range d.rooms(marketplace.RoomSet{Hosts: hosts}) {
 		for _, w := range all {
 			if slices.Contains(w.about, r.Host) {
 				w.about = with(w.about, r.ID)

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/moverows"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/written"
 )
@@ -31,14 +30,14 @@ func (x helpIndex) Moved() ([]marketplace.ID, error) {
 }
 
 // LandingElsewhere implements moverows.Index.
-func (x helpIndex) LandingElsewhere(at []marketplace.Instant) (all []moverows.Landing, _ error) {
+func (x helpIndex) LandingElsewhere(at []marketplace.Instant) (all []marketplace.OtherLanding, _ error) {
 	seconds := make([]int64, len(at)) // JSON would write an instant as text
 	for i := range at {
 		seconds[i] = int64(at[i])
 	}
 	err := x.a.each(x.ctx, `SELECT org, staff_group, airport, at, import_key FROM arrival
 		WHERE at IN (SELECT value FROM json_each(?)) AND NOT closed ORDER BY at, id`, []any{list(seconds)}, func(scan scanner) error {
-		var l moverows.Landing
+		var l marketplace.OtherLanding
 		var key []byte
 		err := scan(&l.Org, &l.Group, &l.Airport, &l.At, &key)
 		if copy(l.Import[:], key); !x.a.actsFor(l.Org) {

@@ -17,7 +17,6 @@ func nameCopyID(booking marketplace.ID) marketplace.ID {
 	return marketplace.ID(sum[:])
 }
 
-// GuestNames is for [marketplace.Booking.CurrentNames].
 func (x helpIndex) GuestNames(b *marketplace.Booking) ([]string, error) {
 	return x.a.guestNames(x.ctx, b)
 }

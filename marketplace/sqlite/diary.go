@@ -18,7 +18,7 @@ const settingDiary = "diary.revision"
 type openDiary struct {
 	stamp diaryStamp // zero if it may be rolled back
 	lines map[noteRow]openLine
-	book  *diary.Book
+	notes *marketplace.Diary
 }
 
 // diaryStamp changes whenever different notes may open.
@@ -37,19 +37,19 @@ type openLine struct {
 	key passedKey
 }
 
-// Diary implements [diary.Index].
-func (x helpIndex) Diary() (*diary.Book, error) {
+// Diary implements [marketplace.Index].
+func (x helpIndex) Diary() (*marketplace.Diary, error) {
 	stamp := diaryStamp{self: x.a.self}
 	_, err := one(x.ctx, x.a, "SELECT CAST(value AS INTEGER), ifnull((SELECT value FROM setting WHERE key = ?), '') FROM setting WHERE key = ?",
 		[]any{settingKeysPassed, settingDiary}, &stamp.notes, &stamp.passed)
 	if err != nil || stamp.notes == 0 {
-		return &diary.Book{}, err
+		return &marketplace.Diary{}, err
 	}
 	if _, stamp.members, _, err = x.a.s.membersAt(x.ctx, x.a.querier); err != nil {
 		return nil, err
 	}
 	if known := x.a.s.diary.Load(); known != nil && known.stamp == stamp {
-		return known.book, nil
+		return known.notes, nil
 	}
 	lines, err := x.a.diaryLines(x.ctx, 0)
 	if err != nil {
@@ -58,39 +58,40 @@ func (x helpIndex) Diary() (*diary.Book, error) {
 	return x.a.keepDiary(lines, stamp), nil
 }
 
-// DiaryFrom implements [diary.Index].
-func (x helpIndex) DiaryFrom(note marketplace.ID) (*diary.Book, error) {
+// DiaryFrom implements [marketplace.Index].
+func (x helpIndex) DiaryFrom(note marketplace.ID) (*marketplace.Diary, error) {
 	var since int64
 	found, err := one(x.ctx, x.a, "SELECT revision FROM aggregate WHERE subject = ?", []any{note}, &since)
 	if err != nil || !found {
-		return &diary.Book{}, err
+		return &marketplace.Diary{}, err
 	}
 	lines, err := x.a.diaryLines(x.ctx, since)
-	var all []*diary.Line
+	return diaryOf(lines), err
+}
+
+func diaryOf(lines map[noteRow]openLine) *marketplace.Diary {
+	all := make([]*marketplace.DiaryLine, 0, len(lines))
 	for _, l := range lines {
-		all = append(all, l.Line)
+		all = append(all, (*marketplace.DiaryLine)(l.Line))
 	}
-	return diary.NewBook(all), err
+	return &marketplace.Diary{Lines: all}
 }
 
 // keepDiary saves later queries from decrypting the lines again. A rollback would let a transaction's own revision be
 // used again, so nothing with that revision is kept.
-func (a *asking) keepDiary(lines map[noteRow]openLine, stamp diaryStamp) *diary.Book {
+func (a *asking) keepDiary(lines map[noteRow]openLine, stamp diaryStamp) *marketplace.Diary {
 	t, writing := a.querier.(*tx)
-	kept := &openDiary{lines: map[noteRow]openLine{}}
+	kept := &openDiary{lines: map[noteRow]openLine{}, notes: diaryOf(lines)}
 	if !writing || t.unchanged() {
 		kept.stamp = stamp
 	}
-	all := make([]*diary.Line, 0, len(lines))
 	for row, l := range lines {
-		all = append(all, l.Line)
 		if !writing || row.revision <= t.metaBefore.revision {
 			kept.lines[row] = l
 		}
 	}
-	kept.book = diary.NewBook(all)
 	a.s.diary.Store(kept)
-	return kept.book
+	return kept.notes
 }
 
 // diaryLines returns the lines that open here and have changed since a revision.
@@ -194,19 +195,19 @@ func (s *sealedLine) openWith(key identity.FileKey) openLine {
 	return openLine{&line, passedKey{sumOf(s.box.Ciphertext), key}}
 }
 
-// KeptFromNotes implements [diary.Index].
-func (x helpIndex) KeptFromNotes(records []marketplace.ID) (diary.Exclusion, error) {
+// KeptFromNotes implements [marketplace.Index].
+func (x helpIndex) KeptFromNotes(records []marketplace.ID) (marketplace.Exclusion, error) {
 	return safety.Guards{}.KeptFromNotes(trialView(x), x, records)
 }
 
-// BookedUntil implements [diary.Index].
+// BookedUntil implements [marketplace.Index].
 func (x helpIndex) BookedUntil(records []marketplace.ID) (last marketplace.Date, err error) {
 	_, err = one(x.ctx, x.a, `SELECT ifnull(max(b.ends), 0) FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
 		WHERE b.state IN ({booking: confirmed, arrived}) AND p.arrival IN `+myPeople, []any{list(records)}, &last)
 	return last, err
 }
 
-// HostsOf implements [diary.Index].
+// HostsOf implements [marketplace.Index].
 func (x helpIndex) HostsOf(rooms []marketplace.ID) ([]marketplace.ID, error) {
 	return x.a.ids(x.ctx, `SELECT coalesce(r.host, r.owner, r.id) FROM json_each(?) j
 		CROSS JOIN aggregate g ON g.subject = unhex(j.value) CROSS JOIN room r ON r.room = g.id

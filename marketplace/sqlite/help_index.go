@@ -14,12 +14,12 @@ func (s *Store) WithView(ctx context.Context, read func(marketplace.View) error)
 	return s.ask(ctx, func(a *asking) error { return read(trialView{ctx, a}) })
 }
 
-// helpIndex implements [marketplace.HelpIndex] for queries and commands alike.
+// helpIndex implements [marketplace.Index] for queries and commands alike.
 type helpIndex trialView
 
-func (v trialView) HelpIndex() marketplace.HelpIndex { return helpIndex(v) }
+func (v trialView) Index() marketplace.Index { return helpIndex(v) }
 
-func (v *view) HelpIndex() marketplace.HelpIndex { return v.index() }
+func (v *view) Index() marketplace.Index { return v.index() }
 
 func (v *view) index() helpIndex { return helpIndex{v.ctx, v.t.asking(v.w.actor)} }
 

@@ -41,7 +41,7 @@ func (o oldValues) selecting(columns ...string) string {
 }
 
 // freeze hides a changed agreement altogether if it was requested after the stop.
-func (m *mask) freeze(ctx context.Context, a *asking, tie keptaway.Tie, knownBefore func(request marketplace.Ref) bool) error {
+func (m *mask) freeze(ctx context.Context, a *asking, tie marketplace.Tie, knownBefore func(request marketplace.Ref) bool) error {
 	id, kind := tie.Agreement, marketplace.AggregateRoom
 	if tie.Room.ID.IsZero() {
 		kind = marketplace.AggregateOffer

@@ -5,8 +5,6 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/keptaway"
-	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -17,9 +15,9 @@ func openRequests(column string) string {
 		UNION SELECT p.arrival, lead FROM pairing p WHERE state IN ({pairing: asked, accepted}) AND ` + column + ` IN ` + myPeople + `)`
 }
 
-// Ties implements keptaway.Index. A guest's leads are the one on her page, whether they were named or only entered her,
+// Ties implements marketplace.TieIndex. A guest's leads are the one on her page, whether they were named or only entered her,
 // and whoever made her open requests, because hosts and volunteers know them as her lead.
-func (x helpIndex) Ties(guests []marketplace.ID) ([]keptaway.Tie, error) {
+func (x helpIndex) Ties(guests []marketplace.ID) ([]marketplace.Tie, error) {
 	if len(guests) == 0 {
 		return nil, nil
 	}
@@ -36,7 +34,7 @@ func (x helpIndex) Ties(guests []marketplace.ID) ([]keptaway.Tie, error) {
 		UNION ALL SELECT v.id, v.pastoral, NULL, NULL, NULL, 1, 0, 0, 0, 0`+ofGuests+` AND v.pastoral IS NOT NULL
 		UNION ALL SELECT v.id, v.lead, NULL, NULL, NULL, 1, 0, 0, 0, 0`+ofGuests+` AND v.lead IS NOT NULL
 		UNION ALL SELECT arrival, lead, NULL, NULL, NULL, 1, 0, 0, 0, 0 FROM `+openRequests("p.arrival")+`
-		ORDER BY 1, 3`, []any{list(guests), x.a.today}, func(t *keptaway.Tie) []any {
+		ORDER BY 1, 3`, []any{list(guests), x.a.today}, func(t *marketplace.Tie) []any {
 		return []any{&t.Guest, &t.Person, &t.Agreement, &t.Room.ID, &t.Room.Home, &t.Open, &t.Hosted, &t.MovedIn, &t.MayGrow, &t.Drives}
 	})
 	for i := 0; i < len(ties) && err == nil; i++ {
@@ -45,8 +43,8 @@ func (x helpIndex) Ties(guests []marketplace.ID) ([]keptaway.Tie, error) {
 	return ties, err
 }
 
-// TiedGuests implements keptaway.Index.
-func (x helpIndex) TiedGuests(f safetyrows.RoomFilter) ([]marketplace.ID, error) {
+// TiedGuests implements marketplace.TieIndex.
+func (x helpIndex) TiedGuests(f marketplace.RoomSet) ([]marketplace.ID, error) {
 	return x.a.ids(x.ctx, `SELECT p.arrival FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
 			WHERE b.room IN (`+roomsInFilter+`)
 		UNION SELECT p.arrival FROM offer o CROSS JOIN pairing p ON p.offer = o.offer WHERE o.volunteer IN `+myPeople+`
@@ -60,20 +58,20 @@ const agreementRecord = "SELECT room FROM booking WHERE id = ?1 UNION ALL SELECT
 // statementsNaming selects the entries of one kind of statement that name an ID.
 const statementsNaming = "SELECT s.entry FROM statement s CROSS JOIN entry e ON e.id = s.entry WHERE s.kind = ? AND instr(e.body, ?)"
 
-// Changes implements keptaway.Index.
-func (x helpIndex) Changes(guest marketplace.ID) (all []keptaway.Change, _ error) {
+// Changes implements marketplace.TieIndex.
+func (x helpIndex) Changes(guest marketplace.ID) (all []marketplace.GuestChange, _ error) {
 	ties, err := x.Ties([]marketplace.ID{guest})
 	if err != nil {
 		return nil, err
 	}
-	add := func(tie keptaway.Tie, where string, args ...any) error {
+	add := func(tie marketplace.Tie, where string, args ...any) error {
 		entries, err := entriesWhere(x.ctx, x.a.querier, where, args...)
 		for _, e := range foldable(entries) {
-			all = append(all, keptaway.Change{Entry: e, Tie: tie})
+			all = append(all, marketplace.GuestChange{Entry: e, Tie: tie})
 		}
 		return err
 	}
-	for _, tie := range slices.DeleteFunc(ties, func(t keptaway.Tie) bool { return t.Agreement.IsZero() }) {
+	for _, tie := range slices.DeleteFunc(ties, func(t marketplace.Tie) bool { return t.Agreement.IsZero() }) {
 		if err := add(tie, `aggregate IN (`+agreementRecord+`)
 			AND (instr(body, ?1) OR id IN (`+requestEntry+`))`, tie.Agreement); err != nil {
 			return nil, err
@@ -85,10 +83,10 @@ func (x helpIndex) Changes(guest marketplace.ID) (all []keptaway.Change, _ error
 			return nil, err
 		}
 	}
-	if err := add(keptaway.Tie{}, "id IN ("+statementsNaming+")", marketplace.GuestPayerSet{}.Kind(), guest); err != nil {
+	if err := add(marketplace.Tie{}, "id IN ("+statementsNaming+")", marketplace.GuestPayerSet{}.Kind(), guest); err != nil {
 		return nil, err
 	}
-	err = add(keptaway.Tie{}, "aggregate = "+numberOf, guest)
+	err = add(marketplace.Tie{}, "aggregate = "+numberOf, guest)
 	return all, err
 }
 

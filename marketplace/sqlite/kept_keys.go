@@ -135,7 +135,7 @@ func (w *logWriter) keptAwayDuties(ctx context.Context) ([]sealedDraft, error) {
 	v, changes := &view{ctx: ctx, t: w.t, w: w}, w.t.safety
 	changes.Members = changes.Members || w.t.membersChanged
 	drafts, err := safety.Guards{}.KeptAwayDuties(v, v.index(), &changes, w.t.plans)
-	stopsChanged := slices.ContainsFunc(changes.Lists, func(k safetyrows.Key) bool { return k.List == safetyrows.Stops })
+	stopsChanged := slices.ContainsFunc(changes.Lists, func(k marketplace.SafetyKey) bool { return k.List == safetyrows.Stops })
 	if changes.Members || stopsChanged {
 		w.t.reviewNotes(ctx, 0)
 	}

@@ -63,7 +63,7 @@ func (a *asking) maskFor(ctx context.Context, rule *keptaway.Rule, who marketpla
 			return nil, err
 		}
 		before := len(m.later)
-		var changed []keptaway.Tie
+		var changed []marketplace.Tie
 		var shown []*marketplace.Entry
 		for _, c := range changes {
 			switch hides := slices.ContainsFunc(orders, func(o keptaway.Order) bool { return o.Hides(a.sys, c) }); {

@@ -80,9 +80,7 @@ func (w *laterWorld) hasTask(kind m.TaskKind) bool {
 
 func (w *laterWorld) passes(s *sqlite.Store) (all []*m.KeysPassed) {
 	expect.NoError(w.t, s.WithView(w.t.Context(), func(v m.View) error {
-		statements, err := m.HelpIndexOf(v).(interface {
-			Statements(string) ([]m.Statement, error)
-		}).Statements(m.KeysPassed{}.Kind())
+		statements, err := v.Statements(m.KeysPassed{}.Kind())
 		for _, s := range statements {
 			all = append(all, s.Fact.(*m.KeysPassed))
 		}

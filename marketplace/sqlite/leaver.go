@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/leaverrows"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/leaver"
 	"settle.example/settle/marketplace/notice"
@@ -16,20 +15,20 @@ func (x helpIndex) Left(person marketplace.ID, since marketplace.Instant) ([]*ma
 		marketplace.MemberLeft{}.Kind(), person.IsZero(), person[:], since)
 }
 
-func (x helpIndex) ArrivalsOf(person marketplace.ID) ([]leaverrows.Arrival, error) {
+func (x helpIndex) ArrivalsOf(person marketplace.ID) ([]marketplace.OpenArrival, error) {
 	return collect(x.ctx, x.a, `SELECT id, lead, pastoral, org FROM arrival WHERE at >= ?2 AND closed = 0 AND ?1 IN (lead, pastoral)
 		ORDER BY at DESC, id`, []any{person, x.a.now - marketplace.JourneyLasts*day},
-		func(a *leaverrows.Arrival) []any { return []any{&a.ID, &a.Lead, &a.Pastoral, &a.Org} })
+		func(a *marketplace.OpenArrival) []any { return []any{&a.ID, &a.Lead, &a.Pastoral, &a.Org} })
 }
 
-func (x helpIndex) AgreementsOf(person marketplace.ID) ([]leaverrows.Agreement, error) {
+func (x helpIndex) AgreementsOf(person marketplace.ID) ([]marketplace.OpenAgreement, error) {
 	return collect(x.ctx, x.a, `SELECT arrival, lead, ifnull(host, owner), guest_org, asked_at FROM booking
 			WHERE state IN ({booking: requested, accepted, confirmed, arrived}) AND ?1 IN (lead, ifnull(host, owner))
 			AND ends >= ?2 AND (deadline = 0 OR deadline >= ?3)
 		UNION ALL SELECT p.arrival, p.lead, o.volunteer, p.guest_org, p.asked_at FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
 			WHERE (p.state = {pairing: accepted} AND (p.at = 0 OR p.at >= ?4) OR p.state = {pairing: asked} AND p.deadline >= ?3)
 			AND ?1 IN (p.lead, o.volunteer)`, []any{person, x.a.today, x.a.now, x.a.now - day},
-		func(g *leaverrows.Agreement) []any {
+		func(g *marketplace.OpenAgreement) []any {
 			return []any{&g.Arrival, &g.Lead, &g.Person, &g.GuestOrg, &g.Asked}
 		})
 }

@@ -3,7 +3,6 @@ package sqlite
 import (
 	"context"
 
-	"settle.example/settle/internal/feature/lookup"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/safetyrows"
 )
@@ -37,8 +36,8 @@ func (x helpIndex) Contacts(person marketplace.ID) ([]*marketplace.Entry, error)
 	return foldable(entries), err
 }
 
-// EverReachedBy implements lookup.Index. It decrypts in bulk, because it runs for each key that is typed.
-func (x helpIndex) EverReachedBy(contact lookup.Contact) (found []marketplace.ID, _ error) {
+// EverReachedBy decrypts in bulk, because it runs for each key that is typed.
+func (x helpIndex) EverReachedBy(matches func(phone, email string) bool) (found []marketplace.ID, _ error) {
 	var people []marketplace.ID
 	var entries []int64
 	err := x.a.each(x.ctx, "SELECT person, entry FROM member_contact", nil, func(scan scanner) error {
@@ -53,7 +52,7 @@ func (x helpIndex) EverReachedBy(contact lookup.Contact) (found []marketplace.ID
 	}
 	opened, err := x.a.openedAll(x.ctx, entries)
 	for i, fields := range opened {
-		if contact.Matches(fields[marketplace.FieldPhone], fields[marketplace.FieldEmail]) {
+		if matches(fields[marketplace.FieldPhone], fields[marketplace.FieldEmail]) {
 			found = append(found, people[i])
 		}
 	}

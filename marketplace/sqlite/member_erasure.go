@@ -120,7 +120,7 @@ func (f *folded) member() marketplace.ID {
 func (d *erasedDuties) Duties(v marketplace.View) (due []marketplace.Draft, _ error) {
 	erased, err := (&asking{querier: d.t}).ids(d.ctx, "SELECT DISTINCT person FROM member_erased ORDER BY 1")
 	for _, person := range erased {
-		merges, err := marketplace.MergesOf(v)
+		merges, err := v.Index().Merges()
 		if err != nil {
 			return nil, err
 		}

@@ -12,7 +12,7 @@ import (
 	"settle.example/settle/marketplace/visibility"
 )
 
-// Merges is how [marketplace.MergesOf] finds the merged members. They are cached with the stops, which depend on them.
+// Merges are cached with the stops, which depend on them.
 func (x helpIndex) Merges() (marketplace.Merges, error) {
 	cache, err := x.Cache()
 	if err != nil {
@@ -30,7 +30,6 @@ func (x helpIndex) Merges() (marketplace.Merges, error) {
 	return merges, nil
 }
 
-// MaybeTaken returns the nights that are booked in the listings that may be for a room's bed.
 func (x helpIndex) MaybeTaken(room, host marketplace.ID) (nights []marketplace.Range, _ error) {
 	doubtful, err := x.mayBeListedTwice(host)
 	if err != nil || !doubtful || !x.a.seesAll(visibility.Stays) {

@@ -12,7 +12,6 @@ func (v *view) Parts(about marketplace.ID) ([]*marketplace.Entry, error) {
 	return v.asking().parts(v.ctx, about)
 }
 
-// Messages implements marketplace.MessageView.
 func (v *view) Messages(arrival marketplace.ID) ([]*marketplace.Entry, error) {
 	return v.asking().messages(v.ctx, arrival)
 }

@@ -58,18 +58,18 @@ func projectArrivalAccess(ctx context.Context, t *tx, a *aggregate, arrival *mar
 }
 
 // accessRows returns the entries that are or may have been in effect, and that want selects.
-func accessRows(entries []storedEntry, want func(*marketplace.Entry) bool) (rows []accessrows.Row) {
+func accessRows(entries []storedEntry, want func(*marketplace.Entry) bool) (rows []marketplace.AccessRow) {
 	for i := range entries {
 		e := &entries[i]
 		if void := e.outcome != marketplace.Applied; e.entry.Fact != nil && (!void || accessrows.OnceInEffect(e.why)) && want(e.entry) {
-			rows = append(rows, accessrows.Row{Entry: e.entry, Void: void})
+			rows = append(rows, marketplace.AccessRow{Entry: e.entry, Void: void})
 		}
 	}
 	return rows
 }
 
-// Membership implements accessrows.Index. The rows are cached with the system that they belong to.
-func (x helpIndex) Membership() ([]accessrows.Row, error) {
+// Membership implements marketplace.Index. The rows are cached with the system that they belong to.
+func (x helpIndex) Membership() ([]marketplace.AccessRow, error) {
 	if f := x.a.s.foldOf(x.a.querier, x.a.sys); f != nil {
 		return f.accessRows(), nil
 	}
@@ -77,8 +77,8 @@ func (x helpIndex) Membership() ([]accessrows.Row, error) {
 	return accessRows(entries, accessrows.IsMembership), err
 }
 
-// Stated implements accessrows.Index.
-func (x helpIndex) Stated(kind string, about marketplace.ID) ([]accessrows.Row, error) {
+// Stated implements marketplace.Index.
+func (x helpIndex) Stated(kind string, about marketplace.ID) ([]marketplace.AccessRow, error) {
 	inEffect, args := "SELECT entry FROM statement WHERE kind = ?2", []any{[]byte(kind), kind}
 	switch kind {
 	case marketplace.MemberContact{}.Kind():
@@ -94,8 +94,8 @@ func (x helpIndex) Stated(kind string, about marketplace.ID) ([]accessrows.Row, 
 	}), err
 }
 
-// AboutArrivals implements accessrows.Index.
-func (x helpIndex) AboutArrivals(orgs []string) (all []accessrows.Row, _ error) {
+// AboutArrivals implements marketplace.Index.
+func (x helpIndex) AboutArrivals(orgs []string) (all []marketplace.AccessRow, _ error) {
 	rule, err := safety.Guards{}.OrdersReceived(trialView(x))
 	if err != nil {
 		return nil, err
@@ -118,12 +118,12 @@ func (x helpIndex) AboutArrivals(orgs []string) (all []accessrows.Row, _ error) 
 			all = append(all, row)
 		}
 	}
-	slices.SortStableFunc(all, func(a, b accessrows.Row) int { return cmp.Compare(a.Clock, b.Clock) })
+	slices.SortStableFunc(all, func(a, b marketplace.AccessRow) int { return cmp.Compare(a.Clock, b.Clock) })
 	return all, err
 }
 
-// ErasedParts implements accessrows.Index.
-func (x helpIndex) ErasedParts() ([]accessrows.Row, error) {
+// ErasedParts implements marketplace.Index.
+func (x helpIndex) ErasedParts() ([]marketplace.AccessRow, error) {
 	entries, err := entriesWhere(x.ctx, x.a.querier, "aggregate IN (SELECT id FROM aggregate WHERE kind = ?)", marketplace.AggregateErasure)
 	rows := accessRows(entries, func(e *marketplace.Entry) bool { return e.Kind == marketplace.PartsErased{}.Kind() })
 	for i := range rows {
@@ -144,17 +144,17 @@ func (x helpIndex) ErasedParts() ([]accessrows.Row, error) {
 	return rows, err
 }
 
-// ArrivalName implements accessrows.Index.
+// ArrivalName implements marketplace.Index.
 func (x helpIndex) ArrivalName(id marketplace.ID) (string, error) { return x.a.newcomer(x.ctx, id) }
 
-// FirstArrival implements accessrows.Index.
+// FirstArrival implements marketplace.Index.
 func (x helpIndex) FirstArrival(orgs []string) (first marketplace.Clock, err error) {
 	_, err = one(x.ctx, x.a, `SELECT coalesce(min(clock), 0) FROM entry
 		WHERE aggregate = (SELECT min(arrival) FROM arrival WHERE org IN (SELECT value FROM json_each(?)))`, []any{list(orgs)}, &first)
 	return first, err
 }
 
-// Upgraded implements accessrows.Index.
+// Upgraded implements marketplace.Index.
 func (x helpIndex) Upgraded() (clock marketplace.Clock, err error) {
 	_, err = one(x.ctx, x.a, "SELECT CAST(value AS INTEGER) FROM setting WHERE key = ?", []any{settingUpgraded}, &clock)
 	return clock, err

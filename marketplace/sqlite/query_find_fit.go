@@ -12,7 +12,6 @@ import (
 	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/household"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/visibility"
 )
@@ -137,7 +136,7 @@ func (f *finder) addHits(ctx context.Context, batch []candidate) error {
 		rooms[i] = c.room
 	}
 	hits := make([]marketplace.RoomHit, 0, len(rooms))
-	places := make([]safetyrows.Room, 0, len(rooms))
+	places := make([]marketplace.RoomPlace, 0, len(rooms))
 	commutes := make([][]marketplace.Commute, len(rooms))
 	err := f.each(ctx, findHits, []any{list(rooms), f.now, f.search.Dates.To, f.search.Dates.From, f.me.Person}, func(scan scanner) error {
 		var h marketplace.RoomHit
@@ -156,7 +155,7 @@ func (f *finder) addHits(ctx context.Context, batch []candidate) error {
 		h.NotCapped = policy.Exempts(&marketplace.RoomFacts{Supply: h.Supply, Host: host})
 		h.LeadAnswers = f.leadAnswers(&marketplace.RoomFacts{Supply: h.Supply, Host: host, HostOrg: h.HostOrg})
 		hits = append(hits, h)
-		places = append(places, safetyrows.Room{ID: h.Room, Home: home, Host: host, Outcode: h.Outcode, Supply: h.Supply})
+		places = append(places, marketplace.RoomPlace{ID: h.Room, Home: home, Host: host, Outcode: h.Outcode, Supply: h.Supply})
 		return err
 	})
 	for i := 0; i < len(hits) && err == nil; i++ {
@@ -183,7 +182,7 @@ func (f *finder) leadAnswers(room *marketplace.RoomFacts) bool {
 }
 
 // check adds the findings to a room that can be requested.
-func (f *finder) check(ctx context.Context, h *marketplace.RoomHit, row safetyrows.Room, commutes []marketplace.Commute) (err error) {
+func (f *finder) check(ctx context.Context, h *marketplace.RoomHit, row marketplace.RoomPlace, commutes []marketplace.Commute) (err error) {
 	if h.Clearance, err = f.roomClearance(ctx, row); err != nil {
 		return err
 	}
@@ -221,7 +220,6 @@ func (f *finder) check(ctx context.Context, h *marketplace.RoomHit, row safetyro
 	return err
 }
 
-// HostAwayUntil is [marketplace.Room.HostAwayUntil] for all the rooms of the same home or private host.
 func (x helpIndex) HostAwayUntil(r *marketplace.Room) (marketplace.Date, error) {
 	away, err := x.a.hostsAway(x.ctx, r)
 	return away[r.ID], err

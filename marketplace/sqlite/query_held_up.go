@@ -22,7 +22,6 @@ func (a *asking) unrepaired(ctx context.Context, numbers string) ([]marketplace.
 	}), err
 }
 
-// StopsMayBeAhead implements [safetyrows.Ahead].
 func (x helpIndex) StopsMayBeAhead() (bool, error) {
 	ahead, err := x.a.unrepaired(x.ctx, devicesAhead)
 	return slices.ContainsFunc(ahead, func(id marketplace.DeviceID) bool {

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/visibility"
 )
@@ -88,10 +87,6 @@ func (x helpIndex) ShownEntries(record marketplace.ID) ([]*marketplace.Entry, er
 func (x helpIndex) ShownTerms(org string) ([]*marketplace.Entry, error) {
 	facts, err := x.a.paymentFacts(x.ctx, org)
 	return slices.DeleteFunc(facts.Entries, func(e *marketplace.Entry) bool { return x.a.mask != nil && x.a.mask.later[e.Ref] }), err
-}
-
-func (x helpIndex) ShownRent(host marketplace.ID) (rentpaid.Amounts, error) {
-	return trialView(x).HostRent(host)
 }
 
 func (x helpIndex) MemberName(person marketplace.ID) (string, error) {

@@ -81,19 +81,19 @@ func (a *asking) ownEarnings(ctx context.Context) (map[marketplace.ID]rentpaid.E
 	return all, nil
 }
 
-// HostRent is [Store.HostRent] for a caution.
+// HostRent is [Store.HostRent] within a query.
 func (v trialView) HostRent(host marketplace.ID) (rentpaid.Amounts, error) {
 	return v.hostRent(host, false)
 }
 
-// UnsentRent implements [storeparts.Rent]. It includes the stays whose arrival nobody has recorded yet.
+// UnsentRent includes the stays whose arrival nobody has recorded yet.
 func (x helpIndex) UnsentRent(host marketplace.ID) (marketplace.Date, error) {
 	rent, err := trialView(x).hostRent(host, true)
 	return rent.FirstUnsent(), err
 }
 
 func (v trialView) hostRent(host marketplace.ID, withOverdue bool) (all rentpaid.Amounts, _ error) {
-	merges, err := marketplace.MergesOf(v)
+	merges, err := v.Index().Merges()
 	if err != nil {
 		return nil, err
 	}

@@ -6,7 +6,6 @@ import (
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/helpfit"
-	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/safety"
 )
@@ -68,7 +67,7 @@ type misfitCandidate struct {
 	last      int64
 	needs     marketplace.Needs
 
-	room     safetyrows.Room
+	room     marketplace.RoomPlace
 	features marketplace.Features
 	staying  bool
 

@@ -9,7 +9,6 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/visibility"
 )
 
@@ -271,7 +270,7 @@ func (a *asking) fillFromListings(ctx context.Context, imported []marketplace.St
 	for i, s := range imported {
 		byRoom[s.Room] = append(byRoom[s.Room], &imported[i])
 	}
-	rooms, err := helpIndex{ctx, a}.Rooms(safetyrows.RoomFilter{IDs: slices.Collect(maps.Keys(byRoom))})
+	rooms, err := helpIndex{ctx, a}.Rooms(marketplace.RoomSet{IDs: slices.Collect(maps.Keys(byRoom))})
 	for _, r := range rooms {
 		for _, s := range byRoom[r.ID] {
 			s.Supply, s.SupplyUnknown, s.Home, s.HostID = r.Supply, false, r.Home, cmp.Or(s.HostID, r.Host)

@@ -11,7 +11,7 @@ import (
 
 // Announcements implements [older.Index].
 func (x helpIndex) Announcements(device marketplace.DeviceID) ([]*marketplace.Entry, error) {
-	return x.Listed(safetyrows.Key{List: safetyrows.Updates, About: marketplace.ID(device[:])})
+	return x.Listed(marketplace.SafetyKey{List: safetyrows.Updates, About: marketplace.ID(device[:])})
 }
 
 // HasStatement implements [older.Index].

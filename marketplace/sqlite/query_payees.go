@@ -40,7 +40,7 @@ func (a *asking) readPayees(ctx context.Context, b *payment.Books) (err error) {
 	if b.Payees, err = a.rentStatements(ctx, b.Facts.Org, marketplace.PayeePaid{}); err != nil {
 		return err
 	}
-	if b.Merges, err = marketplace.MergesOf(view); err != nil {
+	if b.Merges, err = view.Index().Merges(); err != nil {
 		return err
 	}
 	b.Rooms = map[marketplace.ID]*marketplace.Room{}

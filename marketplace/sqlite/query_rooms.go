@@ -11,7 +11,6 @@ import (
 	"settle.example/settle/internal/feature/lookup"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -179,7 +178,7 @@ func (a *asking) rooms(ctx context.Context, w where, limit, offset int) ([]marke
 		r := &rows[i]
 		r.Ref, r.Email = fields[marketplace.FieldReference], fields[marketplace.FieldEmail]
 		r.PrivateTitle = fields[marketplace.FieldPrivateTitle]
-		place := safetyrows.Room{ID: r.Room, Home: r.Home, Host: cmp.Or(r.Host, r.Owner), Outcode: r.Outcode, Supply: r.Supply}
+		place := marketplace.RoomPlace{ID: r.Room, Home: r.Home, Host: cmp.Or(r.Host, r.Owner), Outcode: r.Outcode, Supply: r.Supply}
 		if place.Host.IsZero() {
 			r.ListedHost = fields[marketplace.FieldName]
 		}

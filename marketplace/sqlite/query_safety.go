@@ -5,17 +5,16 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/safety"
 )
 
-func (a *asking) roomClearance(ctx context.Context, r safetyrows.Room) (marketplace.Clearance, error) {
+func (a *asking) roomClearance(ctx context.Context, r marketplace.RoomPlace) (marketplace.Clearance, error) {
 	return safety.Guards{}.RowClearance(trialView{ctx, a}, r)
 }
 
 func (a *asking) helpClearance(ctx context.Context, volunteer marketplace.ID, kind marketplace.OfferKind) (marketplace.Clearance, error) {
-	return safety.Guards{}.HelpClearance(trialView{ctx, a}, safetyrows.Offer{Volunteer: volunteer, Kind: kind})
+	return safety.Guards{}.HelpClearance(trialView{ctx, a}, marketplace.OfferedHelp{Volunteer: volunteer, Kind: kind})
 }
 
 // stoppedRows is the row ids of the stopped rooms at one revision of the store.

@@ -9,7 +9,6 @@ import (
 	"settle.example/settle/internal/feature/shortage"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
-	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
 // offeredRoom is a room that a search can find.
@@ -121,19 +120,19 @@ func (a *asking) closeForHosts(ctx context.Context, rooms map[int64]*offeredRoom
 	if err != nil {
 		return err
 	}
-	policy, err := a.roomClearance(ctx, safetyrows.Room{})
+	policy, err := a.roomClearance(ctx, marketplace.RoomPlace{})
 	if err != nil || !policy.Required && len(away)+len(merges.AllKept())+len(a.formerUsers()) == 0 {
 		return err
 	}
 	type listing struct {
-		safetyrows.Room
+		marketplace.RoomPlace
 		row int64
 	}
 	listings, err := collect(ctx, a, "SELECT room, id, home, ifnull(host, owner), outcode, supply FROM room WHERE state = {room: live}", nil,
 		func(l *listing) []any { return []any{&l.row, &l.ID, &l.Home, &l.Host, &l.Outcode, &l.Supply} })
 	var counted cohort.Market
 	for _, l := range listings {
-		clearance, err := a.roomClearance(ctx, l.Room)
+		clearance, err := a.roomClearance(ctx, l.RoomPlace)
 		if err != nil {
 			return err
 		}
@@ -145,7 +144,7 @@ func (a *asking) closeForHosts(ctx context.Context, rooms map[int64]*offeredRoom
 		if away[l.ID] > a.today {
 			r.close(marketplace.Range{From: a.today, To: away[l.ID]})
 		}
-		if err := a.countBedOnce(ctx, r, l.Room, &counted); err != nil {
+		if err := a.countBedOnce(ctx, r, l.RoomPlace, &counted); err != nil {
 			return err
 		}
 	}
@@ -153,7 +152,7 @@ func (a *asking) closeForHosts(ctx context.Context, rooms map[int64]*offeredRoom
 }
 
 // countBedOnce closes the nights that are booked or already counted in a listing that may be the same bed.
-func (a *asking) countBedOnce(ctx context.Context, r *offeredRoom, listing safetyrows.Room, counted *cohort.Market) error {
+func (a *asking) countBedOnce(ctx context.Context, r *offeredRoom, listing marketplace.RoomPlace, counted *cohort.Market) error {
 	if doubtful, err := (helpIndex{ctx, a}).mayBeListedTwice(listing.Host); err != nil || !doubtful {
 		return err
 	}

@@ -161,9 +161,9 @@ func (a *asking) countUnreadable(ctx context.Context, booking, host marketplace.
 	return count, err
 }
 
-// WhyUnreadable implements [unreadable.Index].
-func (x helpIndex) WhyUnreadable(entry marketplace.Ref) (unreadable.Cause, error) {
-	return x.a.whyUnreadable(x.ctx, entry)
+func (x helpIndex) IsUnreadable(entry marketplace.Ref) (bool, error) {
+	why, err := x.a.whyUnreadable(x.ctx, entry)
+	return why != 0 && why != unreadable.Expired, err
 }
 
 // WhyNoAddress implements [taskrows.Unreadable].

@@ -75,7 +75,6 @@ type safetyCacheKey struct {
 	today             marketplace.Date
 }
 
-// Cache implements safetyrows.Index.
 func (x helpIndex) Cache() (*sync.Map, error) {
 	held := &x.a.safety
 	t, writing := x.a.querier.(*tx)
@@ -103,7 +102,6 @@ func (x helpIndex) Cache() (*sync.Map, error) {
 	return &(*held).values, nil
 }
 
-// Memo implements [safetyrows.Snapshot].
 func (x helpIndex) Memo() map[any]any {
 	if x.a.memo == nil {
 		x.a.memo = map[any]any{}
@@ -114,25 +112,20 @@ func (x helpIndex) Memo() map[any]any {
 // Safeguards is how commands find the rules of package safety.
 func (helpIndex) Safeguards() marketplace.Safeguards { return safety.Guards{} }
 
-// ListedSince implements safetyrows.Index.
-func (x helpIndex) ListedSince(list safetyrows.List, since marketplace.Instant) ([]*marketplace.Entry, error) {
+// ListedSince implements marketplace.Index.
+func (x helpIndex) ListedSince(list marketplace.SafetyList, since marketplace.Instant) ([]*marketplace.Entry, error) {
 	entries, err := entriesWhere(x.ctx, x.a.querier, "id IN (SELECT entry FROM safety WHERE list = ?) AND (clock >> 16) / 1000 >= ?", int(list), since)
 	return foldable(entries), err
 }
 
-// Listed implements safetyrows.Index.
-func (x helpIndex) Listed(key safetyrows.Key) ([]*marketplace.Entry, error) {
+// Listed implements marketplace.Index.
+func (x helpIndex) Listed(key marketplace.SafetyKey) ([]*marketplace.Entry, error) {
 	query, args := "id IN (SELECT entry FROM safety WHERE list = ?)", []any{int(key.List)}
 	if !key.About.IsZero() {
 		query, args = "id IN (SELECT entry FROM safety WHERE list = ? AND about = ?)", append(args, key.About)
 	}
 	entries, err := entriesWhere(x.ctx, x.a.querier, query, args...)
 	return foldable(entries), err
-}
-
-// Statements implements safetyrows.Index.
-func (x helpIndex) Statements(kind string) ([]marketplace.Statement, error) {
-	return x.a.s.statements(x.ctx, x.a.querier, kind)
 }
 
 // roomsInFilter selects the row ids of rooms. Its arguments come from filterArgs.
@@ -142,45 +135,45 @@ const roomsInFilter = `SELECT o.room FROM json_each(?1) j CROSS JOIN room o ON o
 	UNION ALL SELECT g.id FROM json_each(?3) j CROSS JOIN aggregate g ON g.subject = unhex(j.value)
 	UNION ALL SELECT o.room FROM json_each(?4) j CROSS JOIN room o ON o.outcode = j.value`
 
-func filterArgs(f *safetyrows.RoomFilter) []any {
+func filterArgs(f *marketplace.RoomSet) []any {
 	return []any{list(f.Hosts), list(f.Homes), list(f.IDs), list(f.Outcodes)}
 }
 
-// Rooms implements safetyrows.Index.
-func (x helpIndex) Rooms(f safetyrows.RoomFilter) ([]safetyrows.Room, error) {
+// Rooms implements marketplace.Index.
+func (x helpIndex) Rooms(f marketplace.RoomSet) ([]marketplace.RoomPlace, error) {
 	return collect(x.ctx, x.a, `SELECT r.id, r.home, ifnull(r.host, r.owner), r.outcode, r.supply, r.state FROM room r
 		WHERE r.room IN (`+roomsInFilter+`) AND (NOT ?5 OR EXISTS (SELECT 1 FROM booking b WHERE b.room = r.room))
 		ORDER BY (SELECT min(e.clock) FROM entry e WHERE e.aggregate = r.room AND ?1 <> '[]'), r.id`,
-		append(filterArgs(&f), f.Booked), func(r *safetyrows.Room) []any {
+		append(filterArgs(&f), f.Booked), func(r *marketplace.RoomPlace) []any {
 			return []any{&r.ID, &r.Home, &r.Host, &r.Outcode, &r.Supply, &r.State}
 		})
 }
 
-// House implements safetyrows.Index.
+// House implements marketplace.Index.
 func (x helpIndex) House(home marketplace.ID) (house marketplace.ID, err error) {
 	_, err = one(x.ctx, x.a, "SELECT house FROM home WHERE id = ? AND house IS NOT NULL", []any{home}, &house)
 	return house, err
 }
 
-// HomeChanges implements safetyrows.Index.
+// HomeChanges implements marketplace.Index.
 func (x helpIndex) HomeChanges() ([]*marketplace.Entry, error) {
 	return x.entries(`outcome = {outcome: applied} AND aggregate IN (SELECT h.home FROM home h CROSS JOIN entry l ON l.id = h.last_entry
 		CROSS JOIN entry e ON e.aggregate = h.home WHERE ifnull(h.host, h.owner) IS NOT NULL AND e.clock < l.clock)`)
 }
 
-// Offers implements safetyrows.Index.
-func (x helpIndex) Offers(volunteers []marketplace.ID) ([]safetyrows.Offer, error) {
+// Offers implements marketplace.Index.
+func (x helpIndex) Offers(volunteers []marketplace.ID) ([]marketplace.OfferedHelp, error) {
 	return collect(x.ctx, x.a, "SELECT volunteer, kind FROM offer WHERE volunteer IN "+myPeople+" AND state <> {offer: closed}",
-		[]any{list(volunteers)}, func(o *safetyrows.Offer) []any { return []any{&o.Volunteer, &o.Kind} })
+		[]any{list(volunteers)}, func(o *marketplace.OfferedHelp) []any { return []any{&o.Volunteer, &o.Kind} })
 }
 
-// EndedForSafety implements safetyrows.Index.
+// EndedForSafety implements marketplace.Index.
 func (x helpIndex) EndedForSafety() ([]marketplace.ID, error) {
 	return x.a.ids(x.ctx, "SELECT id FROM booking WHERE reason = {reason: safety} ORDER BY ended_at, id")
 }
 
 // bookedLodgings leaves out the nights before a late landing.
-func (x helpIndex) bookedLodgings(nights marketplace.Range) (all []safetyrows.Lodging, _ error) {
+func (x helpIndex) bookedLodgings(nights marketplace.Range) (all []marketplace.Lodging, _ error) {
 	dues, err := x.a.lateDues(x.ctx, "b.ends > ? AND b.starts < ?", nights.From, nights.To)
 	if err != nil {
 		return nil, err
@@ -193,7 +186,7 @@ func (x helpIndex) bookedLodgings(nights marketplace.Range) (all []safetyrows.Lo
 			AND (p.left_on IS NULL OR p.left_on > ?1)`,
 		[]any{nights.From, nights.To, marketplace.SupplyHome}, func(scan scanner) error {
 			var b marketplace.BookingRow
-			var l safetyrows.Lodging
+			var l marketplace.Lodging
 			err := scan(&b.Booking, &b.Dates.From, &b.Dates.To, &b.ArrivedOn,
 				&l.Guest, &l.GuestOrg, &l.HostOrg, &l.UnclaimedHome, &l.InHome, &l.Host, &l.Nights.From, &l.Nights.To)
 			l.Nights.From = max(l.Nights.From, marketplace.EmptyUntil(b.Dates, b.ArrivedOn, dues[b.Booking]))
@@ -206,7 +199,7 @@ func (x helpIndex) bookedLodgings(nights marketplace.Range) (all []safetyrows.Lo
 }
 
 // Lodgings implements [safetyrows.Lodgings].
-func (x helpIndex) Lodgings(nights marketplace.Range) ([]safetyrows.Lodging, error) {
+func (x helpIndex) Lodgings(nights marketplace.Range) ([]marketplace.Lodging, error) {
 	imported, err := x.a.importedStays(x.ctx, nights.From)
 	if err == nil {
 		err = x.a.fillFromListings(x.ctx, imported)
@@ -221,7 +214,7 @@ func (x helpIndex) Lodgings(nights marketplace.Range) ([]safetyrows.Lodging, err
 		}
 		inHome := s.Supply == marketplace.SupplyHome && !s.SupplyUnknown
 		for _, guest := range s.Persons {
-			all = append(all, safetyrows.Lodging{Guest: guest, GuestOrg: s.GuestOrg, InHome: inHome, Host: s.HostID, Nights: s.Paid, Imported: true})
+			all = append(all, marketplace.Lodging{Guest: guest, GuestOrg: s.GuestOrg, InHome: inHome, Host: s.HostID, Nights: s.Paid, Imported: true})
 		}
 	}
 	return all, err

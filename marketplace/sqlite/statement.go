@@ -6,9 +6,8 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// Statements implements marketplace.StatementView.
 func (v trialView) Statements(kind string) ([]marketplace.Statement, error) {
-	return helpIndex(v).Statements(kind)
+	return v.a.s.statements(v.ctx, v.a.querier, kind)
 }
 
 // projectStatement lists a statement that is in effect; nil removes it.
@@ -47,7 +46,6 @@ func (s *Store) statements(ctx context.Context, q querier, kind string) ([]marke
 	return all, nil
 }
 
-// Statements implements [marketplace.StatementView].
 func (v *view) Statements(kind string) ([]marketplace.Statement, error) {
 	return v.t.s.statements(v.ctx, v.t, kind)
 }

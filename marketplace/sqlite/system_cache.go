@@ -19,7 +19,7 @@ type foldedSystem struct {
 	ringsUndone bool
 
 	// The entries for the access log: those of the last full fold, and the ones taken in since.
-	membership, newMembership []accessrows.Row
+	membership, newMembership []marketplace.AccessRow
 }
 
 // systemCache keeps the folded system between transactions.
@@ -119,11 +119,11 @@ func (s *Store) systemEntries(ctx context.Context, q querier) ([]storedEntry, er
 }
 
 // accessRows returns the entries that change who has access, oldest first.
-func (f *foldedSystem) accessRows() []accessrows.Row {
+func (f *foldedSystem) accessRows() []marketplace.AccessRow {
 	if len(f.newMembership) == 0 {
 		return f.membership
 	}
-	all := make([]accessrows.Row, 0, len(f.membership)+len(f.newMembership))
+	all := make([]marketplace.AccessRow, 0, len(f.membership)+len(f.newMembership))
 	rest := f.membership
 	for _, row := range slices.SortedFunc(slices.Values(f.newMembership), compareRows) {
 		at, _ := slices.BinarySearchFunc(rest, row, compareRows)
@@ -132,4 +132,4 @@ func (f *foldedSystem) accessRows() []accessrows.Row {
 	return append(all, rest...)
 }
 
-func compareRows(a, b accessrows.Row) int { return compareEntries(a.Entry, b.Entry) }
+func compareRows(a, b marketplace.AccessRow) int { return compareEntries(a.Entry, b.Entry) }

@@ -4,12 +4,20 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
+)
+
+// Rules ask for these at run time, to tell a command's view from a query's.
+var (
+	_ marketplace.PastView     = (*view)(nil)
+	_ marketplace.RefusingView = (*view)(nil)
+	_ marketplace.QueryView    = trialView{}
+	_ payment.View             = trialView{}
 )
 
 // previewView lets a query try a command that folds its own drafts. Nothing that it numbers is ever written.
 type previewView struct{ trialView }
 
-// WithPast is looked for at run time by [marketplace.CorrectBooking].
 func (v trialView) WithPast() marketplace.PastView { return previewView{v} }
 
 // Next numbers the drafts after any entry that this computer can have written.

@@ -18,11 +18,9 @@ func (r *reader) findOwnGuests() {
 		if host == nil || !host.Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) || l.Host == r.me.Person || !r.mayActFor(l.Org) {
 			continue
 		}
-		if index, ok := marketplace.HelpIndexOf(r.View()).(caution.Index); ok {
-			beds, _ := index.BedsOf(l.Arrival)
-			for _, bed := range beds {
-				r.findOwnGuest(bed.Booking, l.Arrival, l.Host)
-			}
+		beds, _ := r.View().Index().BedsOf(l.Arrival)
+		for _, bed := range beds {
+			r.findOwnGuest(bed.Booking, l.Arrival, l.Host)
 		}
 	}
 }

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 
-	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
 )
@@ -12,15 +11,11 @@ import (
 // endedByStoppedLead says if a guest lacks a bed because of a lead who is now stopped. Their entries still count, so only a
 // colleague can put that right. It is usually empty.
 func (r *reader) endedByStoppedLead(guest marketplace.ID, nights marketplace.Range) (warning string) {
-	index, ok := marketplace.HelpIndexOf(r.View()).(caution.Index)
-	if !ok {
-		return ""
-	}
 	stops, _ := safety.Stops(r.View()) // the task matters more than this detail
 	if len(stops) == 0 {
 		return ""
 	}
-	beds, _ := index.BedsOf(guest)
+	beds, _ := r.View().Index().BedsOf(guest)
 	for _, bed := range beds {
 		room, b := r.Booking(bed.Booking)
 		if room == nil || b.State.Open() || !b.Dates.Overlaps(nights) {

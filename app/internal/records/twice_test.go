@@ -135,7 +135,7 @@ func (h *history) staysOf(g *guest) []m.BookingRow {
 }
 
 func (h *history) hostOf(place *home) (host m.ID) {
-	h.view(func(v m.View) { host = must(m.MergesOf(v)).Kept(must(v.Room(place.room)).HostPerson()) })
+	h.view(func(v m.View) { host = must(v.Index().Merges()).Kept(must(v.Room(place.room)).HostPerson()) })
 	return host
 }
 

@@ -56,7 +56,7 @@ func (s *person) readProspects(v marketplace.View, n match.Need) (p prospects, e
 	if !a.Resident && !a.InUK() {
 		p.lands, p.airport = a.Facts.At, a.Facts.Airport
 	}
-	offers, err := marketplace.HelpIndexOf(v).OffersOfKind(n.Kind)
+	offers, err := v.Index().OffersOfKind(n.Kind)
 	if err != nil {
 		return p, err
 	}

@@ -18,7 +18,7 @@ func (c *checker) confirming(booking marketplace.ID, drafts []marketplace.Draft)
 	if _, leads := r.Sides(c.System(), b, c.Actor(), c.today()); !leads {
 		return nil
 	}
-	names, err := b.CurrentNames(c)
+	names, err := c.Index().GuestNames(b)
 	if err != nil {
 		return err
 	}

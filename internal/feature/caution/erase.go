@@ -8,20 +8,13 @@ import (
 	"settle.example/settle/marketplace/payment"
 )
 
-// RentView is the store's view.
-type RentView interface {
-	marketplace.View
-	HostRent(host marketplace.ID) (rentpaid.Amounts, error)
-	PaymentBooks(org string) (*payment.Books, error)
-}
-
 // erasing gives the reference for rent that finance has been sent, because later copies of the list will have no name.
 func (c *checker) erasing(command marketplace.ErasePerson, drafts []marketplace.Draft) error {
-	view, ok := marketplace.ViewAs[RentView](c)
+	view, ok := marketplace.ViewAs[payment.View](c)
 	if !ok || drafts == nil {
 		return nil
 	}
-	merges, err := marketplace.MergesOf(view)
+	merges, err := view.Index().Merges()
 	if err != nil {
 		return err
 	}

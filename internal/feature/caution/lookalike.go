@@ -14,11 +14,10 @@ const howToJoin = "To join 2 listings, whoever manages them can select “Join w
 
 // lookalikes returns a private host's other listings with the same title and postcode area.
 func (c *checker) lookalikes(r *marketplace.Room, title string) (all []*marketplace.Room, _ error) {
-	index, ok := marketplace.HelpIndexOf(c).(marketplace.MemberIndex)
-	if !ok || r.HostPerson().IsZero() || r.Facts.Supply != marketplace.SupplyHome {
+	if r.HostPerson().IsZero() || r.Facts.Supply != marketplace.SupplyHome {
 		return nil, nil
 	}
-	ids, err := index.RoomsOf(r.HostPerson())
+	ids, err := c.Index().RoomsOf(r.HostPerson())
 	for _, id := range ids {
 		if id == r.ID {
 			continue

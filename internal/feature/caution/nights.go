@@ -6,23 +6,14 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// Index is the part of a store's [marketplace.HelpIndex] that finds a guest's bookings.
-type Index interface {
-	BedsOf(guest marketplace.ID) ([]marketplace.PlannedBed, error)
-}
-
 // eachPlan calls check with each guest of a booking and all their beds.
 func (c *checker) eachPlan(b *marketplace.Booking, check func(*marketplace.Arrival, []marketplace.PlannedBed)) error {
-	index, ok := marketplace.HelpIndexOf(c).(Index)
-	if !ok {
-		return nil
-	}
 	for _, guest := range b.Guests() {
 		a, err := c.Arrival(guest)
 		if err != nil {
 			return err
 		}
-		beds, err := index.BedsOf(guest)
+		beds, err := c.Index().BedsOf(guest)
 		if err != nil {
 			return err
 		}

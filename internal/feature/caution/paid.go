@@ -5,6 +5,7 @@ import (
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/membermerge"
+	"settle.example/settle/marketplace/payment"
 )
 
 // markingPaid says what a payment leaves out, and whose computers may not show one host's.
@@ -28,7 +29,7 @@ func (c *checker) markingPaid(command rentpaid.Marking, drafts []marketplace.Dra
 
 // mergingHosts warns that a merge would combine 2 amounts that finance has been sent separately.
 func (c *checker) mergingHosts(command membermerge.Merge) error {
-	view, ok := marketplace.ViewAs[RentView](c)
+	view, ok := marketplace.ViewAs[payment.View](c)
 	if !ok {
 		return nil
 	}

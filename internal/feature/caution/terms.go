@@ -92,7 +92,7 @@ func (c *checker) changingDefault(drafts []marketplace.Draft) error {
 
 // paidAlready warns if terms that apply from a night give past nights another payer.
 func (c *checker) paidAlready(org string, from marketplace.Date, terms marketplace.Fact) error {
-	view, ok := marketplace.ViewAs[RentView](c)
+	view, ok := marketplace.ViewAs[payment.View](c)
 	if !ok || from >= c.today() {
 		return nil
 	}

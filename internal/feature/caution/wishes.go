@@ -10,12 +10,11 @@ import (
 
 // removingWishes warns that a match outlasts the wish for it.
 func (c *checker) removingWishes(change marketplace.RecordAnswers) error {
-	index := marketplace.HelpIndexOf(c.View)
 	removed, err := c.removedWishes(change)
-	if len(removed) == 0 || index == nil {
+	if len(removed) == 0 {
 		return err
 	}
-	offers, err := index.OffersAskedFor(change.Arrival)
+	offers, err := c.Index().OffersAskedFor(change.Arrival)
 	for _, id := range offers {
 		o, err := c.Offer(id)
 		if err != nil {

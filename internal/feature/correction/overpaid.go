@@ -3,7 +3,6 @@ package correction
 import (
 	"slices"
 
-	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"
@@ -46,7 +45,7 @@ func (p *Preview) noteRepayments(v marketplace.View, r *marketplace.Room, c mark
 
 // rentOf reads the books of the trust that pays, because a host's rent leaves out organisations' rooms.
 func rentOf(v marketplace.View, r *marketplace.Room, booking marketplace.ID) (rentpaid.Amounts, error) {
-	store, ok := marketplace.ViewAs[caution.RentView](v)
+	store, ok := marketplace.ViewAs[payment.View](v)
 	if !ok {
 		return nil, nil
 	}
@@ -55,7 +54,7 @@ func rentOf(v marketplace.View, r *marketplace.Room, booking marketplace.ID) (re
 	if err != nil {
 		return nil, err
 	}
-	merges, err := marketplace.MergesOf(v)
+	merges, err := v.Index().Merges()
 	if err != nil {
 		return nil, err
 	}

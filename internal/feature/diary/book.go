@@ -36,34 +36,8 @@ const (
 
 type fields = map[marketplace.Field]string
 
-// Index is what this package reads from a store. A [marketplace.HelpIndex] may implement it.
-type Index interface {
-	// Diary returns the lines that this computer can decrypt, whether or not its user may still read them.
-	Diary() (*Book, error)
-	// DiaryFrom is Diary without the lines that were stored before a note.
-	DiaryFrom(note marketplace.ID) (*Book, error)
-	// KeptFromNotes returns who must not read the notes on a person's records.
-	KeptFromNotes(records []marketplace.ID) (Exclusion, error)
-	// ArrivalName returns the alias if the name cannot be read.
-	ArrivalName(marketplace.ID) (string, error)
-	// BookedUntil returns the last leaving date of a guest's confirmed bookings, or zero.
-	BookedUntil(records []marketplace.ID) (marketplace.Date, error)
-	// HostsOf returns the members who host some rooms. A room stands for a host who is not a member.
-	HostsOf(rooms []marketplace.ID) ([]marketplace.ID, error)
-	// RoomsOf returns a member's rooms.
-	RoomsOf(person marketplace.ID) ([]marketplace.ID, error)
-	// Erasures returns the statements that a member is erased.
-	Erasures(member marketplace.ID) ([]*marketplace.Entry, error)
-}
-
-// Line is a decrypted entry: a note or a change.
-type Line struct {
-	*marketplace.Entry
-	Org      string
-	Until    marketplace.Date // its last day
-	Fields   map[marketplace.Field]string
-	SealedTo []marketplace.DeviceID
-}
+// Line is a note or a change.
+type Line marketplace.DiaryLine
 
 // id is zero for a field that is missing or malformed.
 func (l *Line) id(field marketplace.Field) marketplace.ID {
@@ -129,6 +103,20 @@ type Book struct {
 	byRecord  map[marketplace.ID][]*thread
 	reminders []*thread // that are not done, by due day
 	hasQuotes bool
+}
+
+// bookOf arranges a diary's lines only once, because the store gives every query the same diary until a note changes.
+func bookOf(notes *marketplace.Diary) *Book {
+	if book, arranged := notes.Book.Load().(*Book); arranged {
+		return book
+	}
+	lines := make([]*Line, len(notes.Lines))
+	for i, l := range notes.Lines {
+		lines[i] = (*Line)(l)
+	}
+	book := NewBook(lines)
+	notes.Book.Store(book)
+	return book
 }
 
 // NewBook sorts the lines. It ignores a change whose note is missing or belongs to another trust.

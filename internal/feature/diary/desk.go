@@ -12,7 +12,7 @@ const staffRoles = marketplace.RoleLead | marketplace.RoleCoordinator
 // desk answers one query or command. It keeps the first failure to read, which then replaces the answer.
 type desk struct {
 	view  marketplace.View
-	index Index
+	index marketplace.Index
 	sys   *marketplace.System
 	me    marketplace.Actor
 	today marketplace.Date
@@ -22,14 +22,9 @@ type desk struct {
 	staff    map[string][]marketplace.Actor // see staffAt
 }
 
-// withDesk returns the zero answer for a view that has no notes.
 func withDesk[T any](v marketplace.View, f func(*desk) T) (none T, _ error) {
-	index, ok := marketplace.HelpIndexOf(v).(Index)
-	if !ok {
-		return none, nil
-	}
 	d := &desk{
-		view: v, index: index, sys: v.System(), me: v.Actor(), today: marketplace.DateOf(v.Now()),
+		view: v, index: v.Index(), sys: v.System(), me: v.Actor(), today: marketplace.DateOf(v.Now()),
 		subjects: map[marketplace.ID]*subject{}, staff: map[string][]marketplace.Actor{},
 	}
 	answer := f(d)
@@ -51,11 +46,11 @@ func (d *desk) book() *Book {
 	if !d.me.Roles.Has(staffRoles) {
 		return &Book{}
 	}
-	book, err := d.index.Diary()
+	notes, err := d.index.Diary()
 	if !d.found(err) {
 		return &Book{}
 	}
-	return book
+	return bookOf(notes)
 }
 
 func (d *desk) memberName(id marketplace.ID) string {
@@ -85,7 +80,7 @@ type subject struct {
 	erased  bool
 	isRoom  bool // it stands for a host who is waiting to be added
 
-	exclusion *Exclusion // see desk.exclusion
+	exclusion *marketplace.Exclusion // see desk.exclusion
 }
 
 func (d *desk) subject(id marketplace.ID) *subject {
@@ -102,7 +97,7 @@ func (d *desk) subject(id marketplace.ID) *subject {
 }
 
 func (d *desk) member(id marketplace.ID) *subject {
-	merges, err := marketplace.MergesOf(d.view)
+	merges, err := d.view.Index().Merges()
 	d.found(err)
 	s := &subject{records: merges.Records(id), org: d.sys.Persons[merges.Kept(id)].Org}
 	s.erased = slices.ContainsFunc(s.records, func(record marketplace.ID) bool {

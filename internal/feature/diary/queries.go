@@ -51,11 +51,11 @@ func WithID(v marketplace.View, prefix string) ([]Note, error) {
 // JustAdded is [WithID] for a note that this computer has just written. It does not decrypt the earlier ones.
 func JustAdded(v marketplace.View, id marketplace.ID) ([]Note, error) {
 	return withDesk(v, func(d *desk) []Note {
-		book, err := d.index.DiaryFrom(id)
+		notes, err := d.index.DiaryFrom(id)
 		if !d.found(err) {
 			return nil
 		}
-		t := book.byID[id]
+		t := bookOf(notes).byID[id]
 		if t == nil || !d.shows(t) {
 			return nil
 		}

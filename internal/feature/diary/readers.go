@@ -9,16 +9,7 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// Exclusion is who must not read the notes about one person, as far as this computer knows.
-type Exclusion struct {
-	Barred    []marketplace.ID       // the member or the guest's hosts, with their households
-	Stopped   []marketplace.ID       // they must not learn that they are left out
-	Computers []marketplace.DeviceID // that someone else may be using
-	Stops     []marketplace.ID
-	Ended     map[marketplace.ID]bool // the stops that have been resumed
-}
-
-func (d *desk) exclusion(s *subject) *Exclusion {
+func (d *desk) exclusion(s *subject) *marketplace.Exclusion {
 	if s.exclusion == nil {
 		x, err := d.index.KeptFromNotes(s.records)
 		d.err = cmp.Or(d.err, err)

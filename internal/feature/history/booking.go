@@ -60,8 +60,9 @@ func (r *reader) addBookings(of marketplace.ID, name func(*marketplace.BookingDe
 
 // addRent has a line for each month in each list. It leaves out a payment that was undone.
 func (r *reader) addRent(d *marketplace.BookingDetail, about string) {
-	if _, known := r.rent[d.Room]; !known {
-		r.rent[d.Room] = ask(r, r.index.ShownRent, d.Room)
+	store, isQuery := marketplace.ViewAs[payment.View](r.view)
+	if _, known := r.rent[d.Room]; isQuery && !known {
+		r.rent[d.Room] = ask(r, store.HostRent, d.Room)
 	}
 	said := map[string]rentpaid.Step{}
 	say := func(step rentpaid.Step, what string) {

@@ -27,27 +27,10 @@ type Source interface {
 	WithView(ctx context.Context, read func(marketplace.View) error) error
 }
 
-// Index finds what the user may see. A store's [marketplace.HelpIndex] implements it.
-type Index interface {
-	// ShownBookings returns a booking, or those of a guest or host, by first night, with their folds and steps.
-	ShownBookings(of marketplace.ID) ([]marketplace.BookingDetail, error)
-	// ShownPairings returns those of a guest or volunteer.
-	ShownPairings(of marketplace.ID) ([]marketplace.PairingRow, error)
-	ShownRooms(host marketplace.ID) ([]marketplace.RoomRow, error)
-	// ShownEntries returns those in effect of an arrival, room or offer, oldest first. It refuses a hidden arrival.
-	ShownEntries(record marketplace.ID) ([]*marketplace.Entry, error)
-	// ShownTerms returns what an organisation has stated about who pays, oldest first.
-	ShownTerms(org string) ([]*marketplace.Entry, error)
-	// ShownRent is [rentpaid.Source.HostRent].
-	ShownRent(host marketplace.ID) (rentpaid.Amounts, error)
-	Contacts(person marketplace.ID) ([]*marketplace.Entry, error)
-	MemberName(person marketplace.ID) (string, error)
-}
-
 // reader gathers lines. It keeps its first failure in err.
 type reader struct {
 	view  marketplace.View
-	index Index
+	index marketplace.Index
 	terms map[string][]*marketplace.Entry     // by organisation
 	rent  map[marketplace.ID]rentpaid.Amounts // by room
 	lines []Line
@@ -58,10 +41,8 @@ type reader struct {
 func read(ctx context.Context, src Source, gather func(*reader)) ([]Line, error) {
 	r := reader{terms: map[string][]*marketplace.Entry{}, rent: map[marketplace.ID]rentpaid.Amounts{}}
 	err := src.WithView(ctx, func(v marketplace.View) error {
-		if index, ok := marketplace.HelpIndexOf(v).(Index); ok {
-			r.view, r.index = v, index
-			gather(&r)
-		}
+		r.view, r.index = v, v.Index()
+		gather(&r)
 		return r.err
 	})
 	if err != nil {

@@ -81,13 +81,12 @@ func (p *Page) read(v marketplace.View, person marketplace.ID) error {
 	if !visibility.Planning.OpenTo(v.Actor().Roles) {
 		return visibility.Planning.Refusal()
 	}
-	index := marketplace.HelpIndexOf(v).(history.Index)
 	if room, err := v.Room(person); err == nil && !room.Facts.OfOrganisation() {
 		if person = room.HostPerson(); person.IsZero() {
-			return cmp.Or(p.readListed(v, room), p.readHosting(v, index))
+			return cmp.Or(p.readListed(v, room), p.readHosting(v))
 		}
 	}
-	merges, err := marketplace.MergesOf(v)
+	merges, err := v.Index().Merges()
 	member := v.System().Persons[merges.Kept(person)]
 	if member == nil || err != nil {
 		return cmp.Or[error](err, marketplace.Errorf(marketplace.NotFound, "Settle cannot find this person. Check the list of members."))
@@ -95,7 +94,7 @@ func (p *Page) read(v marketplace.View, person marketplace.ID) error {
 	if p.ContactDetails, err = marketplace.ContactOf(v, member.ID); err != nil {
 		return err
 	}
-	name, nameErr := index.MemberName(member.ID)
+	name, nameErr := v.Index().MemberName(member.ID)
 	stops, stopsErr := safety.Stops(v)
 	p.Name, p.Org = cmp.Or(name, "Someone"), member.Org
 	p.Stopped = slices.ContainsFunc(stops, func(s safety.Stop) bool { return s.Subject() == member.ID })
@@ -107,7 +106,7 @@ func (p *Page) read(v marketplace.View, person marketplace.ID) error {
 	if !approval.Person.IsZero() {
 		p.Approval, p.Approved = approval.Progress(), approval.State == safety.Approved
 	}
-	return cmp.Or(nameErr, stopsErr, approvalErr, p.readHosting(v, index))
+	return cmp.Or(nameErr, stopsErr, approvalErr, p.readHosting(v))
 }
 
 // readListed takes the details that were imported with a room.
@@ -122,8 +121,8 @@ func (p *Page) readListed(v marketplace.View, room *marketplace.Room) error {
 	return cmp.Or(err, clearanceErr)
 }
 
-func (p *Page) readHosting(v marketplace.View, index history.Index) error {
-	rooms, roomsErr := index.ShownRooms(p.Person)
+func (p *Page) readHosting(v marketplace.View) error {
+	rooms, roomsErr := v.Index().ShownRooms(p.Person)
 	var roomIDs []marketplace.ID
 	for _, r := range rooms {
 		roomIDs = append(roomIDs, r.Room)
@@ -139,7 +138,7 @@ func (p *Page) readHosting(v marketplace.View, index history.Index) error {
 			})
 		}
 	}
-	bookings, err := index.ShownBookings(p.Person)
+	bookings, err := v.Index().ShownBookings(p.Person)
 	for _, b := range bookings {
 		if b.State != marketplace.StateDraft {
 			p.Bookings = append(p.Bookings, b.BookingRow)

@@ -12,12 +12,6 @@ type Source interface {
 	WithView(ctx context.Context, read func(marketplace.View) error) error
 }
 
-// Index narrows the members. A store's [marketplace.HelpIndex] implements it.
-type Index interface {
-	// EverReachedBy returns the members with a matching detail that the user can read, even if it has been replaced.
-	EverReachedBy(Contact) ([]marketplace.ID, error)
-}
-
 // Members returns the members whose payee reference, or present phone number or email address, matches a search.
 func Members(ctx context.Context, src Source, text string) (map[marketplace.ID]bool, error) {
 	contact, found := Parse(text), map[marketplace.ID]bool{}
@@ -26,7 +20,7 @@ func Members(ctx context.Context, src Source, text string) (map[marketplace.ID]b
 		return found, nil
 	}
 	return found, src.WithView(ctx, func(v marketplace.View) error {
-		merges, err := marketplace.MergesOf(v)
+		merges, err := v.Index().Merges()
 		if err != nil {
 			return err
 		}
@@ -38,7 +32,7 @@ func Members(ctx context.Context, src Source, text string) (map[marketplace.ID]b
 			}
 			return nil
 		}
-		people, err := marketplace.HelpIndexOf(v).(Index).EverReachedBy(contact)
+		people, err := v.Index().EverReachedBy(contact.Matches)
 		for _, person := range people {
 			now, err := marketplace.ContactOf(v, person)
 			if err != nil {

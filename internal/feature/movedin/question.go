@@ -196,7 +196,7 @@ func (f *finder) ask(booking marketplace.ID, q Question) error {
 		}
 		nights = past
 	}
-	names, err := b.CurrentNames(f.view)
+	names, err := f.view.Index().GuestNames(b)
 	if err != nil {
 		return err
 	}

@@ -88,7 +88,7 @@ func (h *Helper) identify(v marketplace.View) (matched bool, err error) {
 var matchedStates = []marketplace.PairingState{marketplace.PairingAsked, marketplace.PairingAccepted, marketplace.PairingEnded}
 
 func (h *Helper) readOffers(v marketplace.View) (matched bool, _ error) {
-	offers, err := marketplace.HelpIndexOf(v).OffersBy(h.Member)
+	offers, err := v.Index().OffersBy(h.Member)
 	for _, id := range offers {
 		o, err := v.Offer(id)
 		if err != nil {

@@ -133,11 +133,7 @@ func checksMisfiled(r records) (use, error) {
 }
 
 func paidSeparately(r records) (found use, _ error) {
-	source, ok := marketplace.ViewAs[marketplace.StatementView](r.view)
-	if !ok {
-		return found, nil
-	}
-	all, err := source.Statements(marketplace.PayeePaid{}.Kind())
+	all, err := r.view.Statements(marketplace.PayeePaid{}.Kind())
 	for _, s := range all {
 		found.inUse = true
 		found.people = append(found.people, s.Fact.(*marketplace.PayeePaid).Host)
@@ -167,7 +163,7 @@ func (n need) concerns(sys *marketplace.System, a marketplace.Actor) bool {
 
 // needsOf returns the features that are in use.
 func needsOf(v marketplace.View) (all []need, _ error) {
-	index, ok := marketplace.HelpIndexOf(v).(Index)
+	index, ok := v.Index().(Index)
 	if !ok {
 		return nil, nil
 	}

@@ -28,7 +28,7 @@ const (
 // keepsAwayMark is the text of a DeviceUpdated from 0.4.0 or later. Version 0.3.0 writes one, with no text.
 const keepsAwayMark = "keeps away"
 
-// Index is what this package reads from a store. A [marketplace.HelpIndex] may implement it.
+// Index is what this package reads from a store. A [marketplace.Index] may implement it.
 type Index interface {
 	// Announcements returns a device's DeviceUpdated and DeviceReads entries, oldest first.
 	Announcements(marketplace.DeviceID) ([]*marketplace.Entry, error)
@@ -48,7 +48,7 @@ type Index interface {
 
 // LevelOf returns the highest level that a computer has announced. A new key for the same data folder inherits it.
 func LevelOf(v marketplace.View, device marketplace.DeviceID) (level Level, _ error) {
-	index, ok := marketplace.HelpIndexOf(v).(Index)
+	index, ok := v.Index().(Index)
 	if !ok {
 		return 0, nil
 	}

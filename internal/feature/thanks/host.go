@@ -5,7 +5,6 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/internal/feature/history"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
@@ -111,18 +110,14 @@ func hostConcerns(v marketplace.View, a *notice.Agreement, room *marketplace.Roo
 
 // nightsHosted counts the nights slept with a host, or in a room whose host is not a member. It includes imported stays.
 func nightsHosted(v marketplace.View, host marketplace.ID) (total int, _ error) {
-	index := marketplace.HelpIndexOf(v).(history.Index)
+	index := v.Index()
 	bookings, bookingsErr := index.ShownBookings(host)
 	for i := range bookings {
 		nights, _ := bookings[i].Fold.SleptBy(marketplace.DateOf(v.Now()))
 		total += nights
 	}
 	rooms, roomsErr := index.ShownRooms(host)
-	statements, ok := marketplace.ViewAs[marketplace.StatementView](v)
-	if !ok { // no total is better than a wrong one
-		return 0, nil
-	}
-	imported, err := statements.Statements(marketplace.StayImported{}.Kind())
+	imported, err := v.Statements(marketplace.StayImported{}.Kind())
 	for _, s := range marketplace.CountedStays(v.System(), imported) {
 		inTheirRoom := slices.ContainsFunc(rooms, func(r marketplace.RoomRow) bool { return r.Room == s.Room })
 		if s.HostID == host || s.HostID.IsZero() && inTheirRoom {

@@ -151,7 +151,7 @@ func (r *rentReader) asHeard(ctx context.Context, src Source, s rentpaid.Stateme
 
 // readObstacles covers all a host's stays, whether or not they are on the list.
 func (r *rentReader) readObstacles(v marketplace.View) error {
-	merges, err := marketplace.MergesOf(v)
+	merges, err := v.Index().Merges()
 	if err != nil {
 		return err
 	}

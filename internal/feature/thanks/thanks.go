@@ -24,7 +24,7 @@ func address(v marketplace.View, a *notice.Agreement) error {
 	if !involved && !me.Roles.Has(marketplace.RoleCoordinator) {
 		return marketplace.Errorf(marketplace.NotAllowed, "Only a coordinator, or a lead at one of the trusts involved, can write this email.")
 	}
-	merges, err := marketplace.MergesOf(v)
+	merges, err := v.Index().Merges()
 	if err != nil {
 		return err
 	}

@@ -19,11 +19,6 @@ type Source interface {
 	WaitingForHelp(ctx context.Context, f Filter) (List, error)
 }
 
-// Index saves matching from reading arrivals who cannot have asked for anything.
-type Index interface {
-	JourneysBegun(landed marketplace.Span) ([]marketplace.ID, error)
-}
-
 // Filter chooses people. Zero is everyone for whom the user can find volunteers.
 type Filter struct {
 	Org    string

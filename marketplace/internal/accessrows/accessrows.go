@@ -1,35 +1,7 @@
-// Package accessrows is what package accesslog reads from a store. It is internal so that it can change freely.
+// Package accessrows says which entries belong in the access log. The store and package accesslog share it.
 package accessrows
 
 import "settle.example/settle/marketplace"
-
-// Index finds the entries that the access log is made from. A [marketplace.HelpIndex] may implement it. Every list is
-// oldest first. It includes void entries that may once have been in effect, because removing a computer from an earlier
-// date must not hide what was done on it.
-type Index interface {
-	// Membership returns the entries that [IsMembership] selects. The list is shared and must not be changed.
-	Membership() ([]Row, error)
-	// Stated returns the statements of one kind. For contact details, about selects the member.
-	Stated(kind string, about marketplace.ID) ([]Row, error)
-	// AboutArrivals returns the entries that [IsAboutArrival] selects and the moves, for some organisations or, with nil, for all.
-	AboutArrivals(orgs []string) ([]Row, error)
-	// ErasedParts returns the erasures, with their Targets.
-	ErasedParts() ([]Row, error)
-	// ArrivalName returns an arrival's name, or their alias if the user cannot read it.
-	ArrivalName(id marketplace.ID) (string, error)
-	// FirstArrival returns when the first arrival of some organisations was recorded, or zero.
-	FirstArrival(orgs []string) (marketplace.Clock, error)
-	// Upgraded returns the latest clock that this computer had seen before it first had an access log, or zero.
-	Upgraded() (marketplace.Clock, error)
-}
-
-// Row is an entry with what the store knows of it.
-type Row struct {
-	*marketplace.Entry
-	Void    bool
-	Org     string               // of the arrival that it is about; before the move, if it is one
-	Targets []*marketplace.Entry // that it erased
-}
 
 // IsMembership reports whether an entry of the system changes who has access, or their name.
 func IsMembership(e *marketplace.Entry) bool {

@@ -21,8 +21,8 @@ type Limit struct {
 //
 // A draft is about a guest if it holds her ID, or that of one of her bookings or pairings. So a new kind of entry is
 // covered without being listed here.
-func (r *Rule) Limits(v marketplace.View, index Index, drafts []marketplace.Draft) ([]Limit, error) {
-	limits, about := make([]Limit, len(drafts)), map[marketplace.ID][]Tie{}
+func (r *Rule) Limits(v marketplace.View, index marketplace.TieIndex, drafts []marketplace.Draft) ([]Limit, error) {
+	limits, about := make([]Limit, len(drafts)), map[marketplace.ID][]marketplace.Tie{}
 	guests := slices.Collect(maps.Keys(r.Orders))
 	ties, err := index.Ties(guests)
 	if err != nil {
@@ -32,7 +32,7 @@ func (r *Rule) Limits(v marketplace.View, index Index, drafts []marketplace.Draf
 		about[t.Agreement] = append(about[t.Agreement], t)
 	}
 	for _, guest := range guests {
-		about[guest] = []Tie{{Guest: guest}}
+		about[guest] = []marketplace.Tie{{Guest: guest}}
 	}
 	delete(about, marketplace.ID{})
 	for _, d := range drafts {
@@ -82,7 +82,7 @@ func (l *Limit) add(v marketplace.View, d marketplace.Draft, o Order) {
 }
 
 // mentions returns the ties whose IDs are in a draft's subject, fact or sealed fields.
-func mentions(d marketplace.Draft, index Index, about map[marketplace.ID][]Tie) (found []Tie, _ error) {
+func mentions(d marketplace.Draft, index marketplace.TieIndex, about map[marketplace.ID][]marketplace.Tie) (found []marketplace.Tie, _ error) {
 	if note, ok := d.Fact.(*marketplace.LeadsNoted); len(about) == 0 || ok && note.Topic == marketplace.NoteStop {
 		return nil, nil // a lead who missed a stop might place a guest with that person
 	}
@@ -103,7 +103,7 @@ func mentions(d marketplace.Draft, index Index, about map[marketplace.ID][]Tie) 
 }
 
 // hostsKeptFrom returns an order against a guest's past and present hosts, if the draft is something that she confides.
-func hostsKeptFrom(d marketplace.Draft, index Index) ([]Order, error) {
+func hostsKeptFrom(d marketplace.Draft, index marketplace.TieIndex) ([]Order, error) {
 	if len(d.Private.Seal) == 0 || !marketplace.IsKeptFromHosts(d.Private.Seal[0].Fields) {
 		return nil, nil
 	}

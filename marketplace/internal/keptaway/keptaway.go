@@ -9,7 +9,6 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
 // Rule is what one computer knows of who is kept from whom.
@@ -48,41 +47,10 @@ func (r *Rule) KeepsFromAnyone(who marketplace.Actor) bool {
 }
 
 // Owns reports whether a tie is that of the people who are kept away. They still hear about their own agreement.
-func (o *Order) Owns(t Tie) bool { return slices.Contains(o.People, t.Person) }
-
-// Tie joins a member to a guest.
-type Tie struct {
-	Guest, Person marketplace.ID
-	Agreement     marketplace.ID  // a booking or pairing; zero for a lead or pastoral contact
-	Room          safetyrows.Room // of a booking
-
-	Open    bool // it has not ended
-	Hosted  bool // it is a booking that was accepted
-	MovedIn bool
-	MayGrow bool // the host could add nights, by agreeing to a proposal or undoing a departure
-	Drives  bool // it is a pickup
-}
-
-// Change is an entry about a guest.
-type Change struct {
-	*marketplace.Entry
-	Tie // zero for the guest's own record
-}
-
-// Index finds ties. A store's [marketplace.HelpIndex] implements it.
-type Index interface {
-	// Ties returns everyone who is tied to some guests.
-	Ties(guests []marketplace.ID) ([]Tie, error)
-	// TiedGuests returns the guests who may be tied to the filter's rooms, or to its hosts in any role.
-	TiedGuests(safetyrows.RoomFilter) ([]marketplace.ID, error)
-	// Changes returns the entries of a guest's record, bookings and pairings, and of who pays for them.
-	Changes(guest marketplace.ID) ([]Change, error)
-	// Encode returns a fact as it would be stored.
-	Encode(marketplace.Fact) ([]byte, error)
-}
+func (o *Order) Owns(t marketplace.Tie) bool { return slices.Contains(o.People, t.Person) }
 
 // IsNew reports whether a change was made since the stop, and is not about the own agreement of those who are kept away.
-func (o *Order) IsNew(c Change) bool {
+func (o *Order) IsNew(c marketplace.GuestChange) bool {
 	switch c.Fact.(type) {
 	case *marketplace.PaymentSet, *marketplace.GuestPayerSet: // a stop made before 0.6.0 left these out of Seen
 		if c.Clock.Instant() < o.Since {
@@ -93,7 +61,7 @@ func (o *Order) IsNew(c Change) bool {
 }
 
 // Hides reports whether a change is kept off the pages and emails of the people who are kept away.
-func (o *Order) Hides(sys *marketplace.System, c Change) bool {
+func (o *Order) Hides(sys *marketplace.System, c marketplace.GuestChange) bool {
 	if _, author := sys.StandingOf(c.Ref); !o.IsNew(c) || o.Keeps(author) {
 		return false
 	}
@@ -107,9 +75,9 @@ func (o *Order) Hides(sys *marketplace.System, c Change) bool {
 }
 
 // HidesAgreement reports whether a whole booking or pairing is hidden, because it was requested after the stop.
-func (o *Order) HidesAgreement(sys *marketplace.System, request marketplace.Ref, t Tie, changes []Change) bool {
-	return o.Hides(sys, Change{&marketplace.Entry{Ref: request}, t}) &&
-		!slices.ContainsFunc(changes, func(c Change) bool { return c.Agreement == t.Agreement && o.Seen.Has(c.Ref) })
+func (o *Order) HidesAgreement(sys *marketplace.System, request marketplace.Ref, t marketplace.Tie, changes []marketplace.GuestChange) bool {
+	return o.Hides(sys, marketplace.GuestChange{Entry: &marketplace.Entry{Ref: request}, Tie: t}) &&
+		!slices.ContainsFunc(changes, func(c marketplace.GuestChange) bool { return c.Agreement == t.Agreement && o.Seen.Has(c.Ref) })
 }
 
 // HidesContact reports whether a guest's driver or lead is left off the plan of a host or volunteer, so that the helper
@@ -142,16 +110,16 @@ func wasStaff(p *marketplace.Person) bool {
 
 // NeededBy returns the computers that cannot read the stop but must apply the order. Each one is another place where the
 // stop could be found, so the people's own computers are left out until there is something to hide or refuse there.
-func (o *Order) NeededBy(sys *marketplace.System, today marketplace.Date, ties []Tie, changed bool) []marketplace.DeviceID {
+func (o *Order) NeededBy(sys *marketplace.System, today marketplace.Date, ties []marketplace.Tie, changed bool) []marketplace.DeviceID {
 	// A lead has the leads' key, and may be the contact whom the guest's helpers are given.
 	coversLead := len(computersOf(sys, func(a marketplace.Actor) bool { return o.Keeps(a) && isStaff(a) })) > 0 ||
 		slices.ContainsFunc(o.People, func(id marketplace.ID) bool {
 			return !sys.HasLeft(id, marketplace.RoleLead|marketplace.RoleCoordinator) && sys.Persons[id] != nil
 		})
-	getsNews := slices.ContainsFunc(ties, func(t Tie) bool { return o.Owns(t) && !t.MovedIn })
-	getsEmails := getsNews || slices.ContainsFunc(ties, func(t Tie) bool { return o.Owns(t) && t.Open })
-	mayGrow := slices.ContainsFunc(ties, func(t Tie) bool { return o.Owns(t) && t.MayGrow })
-	drives := slices.ContainsFunc(ties, func(t Tie) bool { return o.Owns(t) && t.Drives && t.Open })
+	getsNews := slices.ContainsFunc(ties, func(t marketplace.Tie) bool { return o.Owns(t) && !t.MovedIn })
+	getsEmails := getsNews || slices.ContainsFunc(ties, func(t marketplace.Tie) bool { return o.Owns(t) && t.Open })
+	mayGrow := slices.ContainsFunc(ties, func(t marketplace.Tie) bool { return o.Owns(t) && t.MayGrow })
+	drives := slices.ContainsFunc(ties, func(t marketplace.Tie) bool { return o.Owns(t) && t.Drives && t.Open })
 	var expecting []marketplace.ID // the helpers whose plans name that driver or lead
 	for _, t := range ties {
 		if t.Open && (drives && t.Hosted && !t.MovedIn || coversLead && !t.Agreement.IsZero() && !o.Owns(t)) {
@@ -169,7 +137,7 @@ func (o *Order) NeededBy(sys *marketplace.System, today marketplace.Date, ties [
 			return mayGrow || changed && (getsNews || isStaff(a) || wasStaff(sys.Persons[a.Person]))
 		}
 		// They can still write about an agreement that has ended.
-		writesToLeads := slices.ContainsFunc(ties, func(t Tie) bool { return t.Person == a.Person })
+		writesToLeads := slices.ContainsFunc(ties, func(t marketplace.Tie) bool { return t.Person == a.Person })
 		return !isStaff(a) && (slices.Contains(nodes, a.Device) || slices.Contains(expecting, a.Person) || coversLead && writesToLeads)
 	})
 }

@@ -29,7 +29,7 @@ func TestAnOrderHidesOnlyWhatIsNewAndNotTheirOwn(t *testing.T) {
 		"another pastoral contact":      {after, &m.TeamNamed{Role: m.TeamPastoral}, m.ID{}, false},
 		"another manager":               {after, &m.TeamNamed{Role: m.TeamManager}, m.ID{}, true},
 	} {
-		change := keptaway.Change{Entry: &m.Entry{Ref: c.ref, Fact: c.fact}, Tie: keptaway.Tie{Person: c.with}}
+		change := m.GuestChange{Entry: &m.Entry{Ref: c.ref, Fact: c.fact}, Tie: m.Tie{Person: c.with}}
 		expect.Equal(t, order.Hides(&m.System{}, change), c.hidden, name)
 	}
 }
@@ -64,7 +64,7 @@ func TestAPayerFromBeforeAnOlderVersionsStopIsNotNew(t *testing.T) {
 	isNew := func(fact m.Fact, stoppedAfter m.Instant) bool {
 		entry.Fact = fact
 		order := keptaway.Order{Since: entry.Clock.Instant() + stoppedAfter}
-		return order.IsNew(keptaway.Change{Entry: entry})
+		return order.IsNew(m.GuestChange{Entry: entry})
 	}
 	expect.Equal(t, isNew(&m.PaymentSet{}, 1), false)
 	expect.Equal(t, isNew(&m.GuestPayerSet{}, 1), false)

@@ -5,7 +5,6 @@ import (
 	"regexp"
 
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -17,11 +16,7 @@ var Dialable = regexp.MustCompile(`\+(?:[\p{Zs}\p{Pd}().]{0,3}\d){10,}|\(?\b0(?:
 
 // Text returns the trust's English text, else the system's, if it has a phone number. Every member can read it.
 func Text(v marketplace.View, org string) (string, error) {
-	source, ok := marketplace.HelpIndexOf(v).(safetyrows.Index)
-	if !ok {
-		return "", nil
-	}
-	all, err := source.Statements(marketplace.WordsSet{}.Kind())
+	all, err := v.Statements(marketplace.WordsSet{}.Kind())
 	words := marketplace.WordsOf(v.System(), all, org, marketplace.DateOf(v.Now()))
 	for _, owner := range []string{org, ""} {
 		if text := written.WithoutMistyped(words.Current(owner, Topic, marketplace.English).Text); Dialable.MatchString(text) {

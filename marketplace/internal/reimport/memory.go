@@ -101,11 +101,7 @@ type Memory struct {
 // Read returns the memory for a list.
 func Read(v marketplace.View, list List) (*Memory, error) {
 	m := &Memory{list: list, runs: map[marketplace.DeviceID][]run{}, answered: map[marketplace.ID]marketplace.Instant{}}
-	source, ok := marketplace.ViewAs[marketplace.StatementView](v)
-	if !ok {
-		return m, nil
-	}
-	all, err := source.Statements(marketplace.ListImported{}.Kind())
+	all, err := v.Statements(marketplace.ListImported{}.Kind())
 	undone := map[marketplace.Ref]bool{}
 	for _, s := range slices.Backward(all) {
 		f, ok := s.Fact.(*marketplace.ListImported)

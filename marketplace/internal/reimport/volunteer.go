@@ -10,17 +10,16 @@ type memberCells struct{ Phone string }
 
 // Person removes an old phone number from a row about a member, including one of a record that was merged into theirs.
 func (r *Row) Person(c *marketplace.ImportPerson) error {
-	index, ok := marketplace.HelpIndexOf(r.v).(marketplace.PeopleIndex)
-	if !ok || c.Phone == "" {
+	if c.Phone == "" {
 		return nil
 	}
-	merges, err := marketplace.MergesOf(r.v)
+	merges, err := r.v.Index().Merges()
 	if err != nil {
 		return err
 	}
 	row := memberCells{c.Phone}
 	for _, record := range merges.Records(c.Person) {
-		history, err := index.Contacts(record)
+		history, err := r.v.Index().Contacts(record)
 		if err != nil {
 			return err
 		}

@@ -90,19 +90,13 @@ func (g Granters) Messages(count map[Cause]int, perhaps bool) string {
 	return strings.Join(said, " ")
 }
 
-// Index is a store's index that knows why an entry cannot be read.
-type Index interface {
-	WhyUnreadable(entry marketplace.Ref) (Cause, error)
-}
-
 // Any reports whether any of the entries has sealed details, not erased, that cannot be read.
 func Any(v marketplace.View, entries ...marketplace.Ref) (bool, error) {
-	index, ok := marketplace.HelpIndexOf(v).(Index)
 	for _, ref := range entries {
-		if !ok || ref.IsZero() {
+		if ref.IsZero() {
 			continue
 		}
-		if why, err := index.WhyUnreadable(ref); err != nil || why != 0 && why != Expired {
+		if found, err := v.Index().IsUnreadable(ref); err != nil || found {
 			return true, err
 		}
 	}

@@ -43,18 +43,10 @@ type View interface {
 	Parts(about ID) ([]*Entry, error)
 	// Text returns the class A text of the entry at ref.
 	Text(ref Ref) (map[Field]string, error)
-}
-
-// Command is a user's action. Decide checks it against the view and returns the entries to write, or an [Error] that
-// explains the refusal. It has no side effects.
-type Command interface {
-	Decide(v View) ([]Draft, error)
-}
-
-// Actor is the person using a device, according to the membership entries.
-type Actor struct {
-	Device DeviceID
-	Person ID
-	Org    string
-	Roles  Roles
+	// Statements returns all of one kind, oldest first.
+	Statements(kind string) ([]Statement, error)
+	// Messages returns the readable letters about an arrival's bookings and pairings.
+	Messages(arrival ID) ([]*Entry, error)
+	// Index has every other lookup.
+	Index() Index
 }

@@ -63,8 +63,6 @@ linters:
       forbid:
         - pattern: ^fyne\.Do(AndWait)?$
           msg: use xwidget.Enter, which is safe while the window closes
-        - pattern: \.AsLanded$
-          msg: use Booking.Days, which every booking that the store shows can answer
 
     modernize:
       # Worth a builder where strings grow long; ours join a few words.

@@ -31,7 +31,6 @@ import (
 	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
-	"settle.example/settle/marketplace/assess"
 	"settle.example/settle/marketplace/coming"
 	"settle.example/settle/marketplace/directory"
 	"settle.example/settle/marketplace/held"
@@ -76,7 +75,6 @@ var (
 	_ ui.OfferSource     = data{}
 
 	_ accesslog.Recorder        = data{}
-	_ assess.LeaverSource       = data{}
 	_ asplanned.Source          = data{}
 	_ probable.NightsSource     = data{}
 	_ report.CaveatSource       = data{}
@@ -98,8 +96,6 @@ var (
 	_ match.Source              = data{}
 	_ notice.ConversationSource = data{}
 	_ notice.Source             = data{}
-	_ pack.LetterSource         = data{}
-	_ pack.RoomPageSource       = data{}
 	_ pack.SupportSource        = data{}
 	_ appeal.Source             = data{}
 	_ payment.Source            = data{}
@@ -114,7 +110,6 @@ var (
 	_ safety.Source             = data{}
 	_ statement.Payments        = data{}
 	_ support.Source            = data{}
-	_ travel.UntoldSource       = data{}
 	_ travel.Source             = data{}
 
 	_ held.MemberSource = (*sqlite.Store)(nil) // for the page This computer

@@ -228,7 +228,7 @@ type BookingDetail struct {
 	Pickups    []PairingRow // accepted, for the guest's side
 	KeeperName string
 	Turn       Turn
-	Cautions   []string // for the guest's side, until the stay begins; see [Cautions]
+	Cautions   []string // for the guest's side, until the stay begins; see [Room.Cautions]
 	MayCheck   bool     // some of those can be marked as checked; see [Room.ToCheck]
 
 	CheckedUntil Date   // see [Room]

@@ -4,10 +4,11 @@ import (
 	"testing"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/markettest"
 )
 
 func (l *lodging) stays() []marketplace.Stay {
-	return marketplace.StaysOf(l.System(), l.Room(l.room), l.Today())
+	return markettest.StaysOf(l.System(), l.Room(l.room), l.Today())
 }
 
 func TestARentHoldsFromTheDayOnWhichItIsAgreed(t *testing.T) {
@@ -48,8 +49,8 @@ func TestARentHoldsFromTheDayOnWhichItIsAgreed(t *testing.T) {
 			_, slept := l.Booking(l.booking).SleptBy(l.Today())
 			for where, got := range map[string]marketplace.Pence{
 				"booking": l.Booking(l.booking).Total(), "slept": slept, "night by night": byNight,
-				"report":   marketplace.GroupNights(l.stays(), marketplace.NightsFilter{}, nil)[0].Rent,
-				"tax year": marketplace.HostYearsOf(l.stays(), 0, l.Today())[0].Earned,
+				"report":   markettest.GroupNights(l.stays(), marketplace.NightsFilter{}, nil)[0].Rent,
+				"tax year": hostYears(l.stays(), 0, l.Today())[0].Earned,
 			} {
 				if got != c.want {
 					t.Errorf("%s: %s, want %s", where, got, c.want)
@@ -87,7 +88,7 @@ func TestOnlyNightsThatCameLaterAreNotedLater(t *testing.T) {
 				}
 			}
 			l.AdvanceTo(l.from + 20)
-			if got := marketplace.GroupNights(l.stays(), marketplace.NightsFilter{To: l.from + 3}, nil)[0].NotedLater; got != c.want {
+			if got := markettest.GroupNights(l.stays(), marketplace.NightsFilter{To: l.from + 3}, nil)[0].NotedLater; got != c.want {
 				t.Errorf("%d nights were noted later, want %d", got, c.want)
 			}
 		})

@@ -100,7 +100,7 @@ func TestMoveBooking(t *testing.T) {
 		if b.State != marketplace.StateMoved || b.LeftOn != rest.From || b.Held.To != rest.From {
 			t.Errorf("it is %v, left on %s, holds %v", b.State, b.LeftOn.Long(), b.Held)
 		}
-		stays := marketplace.StaysOf(m.System(), m.Room(m.room), m.dates.To)
+		stays := markettest.StaysOf(m.System(), m.Room(m.room), m.dates.To)
 		expect.Len(t, stays, 1)
 		expect.Equal(t, stays[0].Paid.Nights(), 7)
 		m.CheckRefold(1, 5)

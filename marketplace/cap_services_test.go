@@ -56,7 +56,7 @@ func TestSavingsCountWhatTheRentIncludedWhenItWasAskedFor(t *testing.T) {
 	facts := m.Room(m.room).Facts
 	facts.Included = 0
 	m.host.Do(marketplace.ChangeRoom{Room: m.room, Facts: facts})
-	if got := marketplace.StaysOf(m.System(), m.Room(m.room), m.Today())[0].AvgWeek; got != 130_79+25_20 {
+	if got := markettest.StaysOf(m.System(), m.Room(m.room), m.Today())[0].AvgWeek; got != 130_79+25_20 {
 		t.Errorf("compared with %s", got)
 	}
 }

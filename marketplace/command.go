@@ -55,9 +55,6 @@ var (
 	ErrInvalid    = &Error{Code: Invalid}
 	ErrNotFound   = &Error{Code: NotFound}
 	ErrRefused    = &Error{Code: Refused}
-	ErrNotAllowed = &Error{Code: NotAllowed}
-	ErrNotFree    = &Error{Code: NotFree}
-	ErrOverCap    = &Error{Code: OverCap}
 	ErrDamaged    = &Error{Code: Damaged}
 	ErrNotAMember = &Error{Code: NotAMember}
 	ErrLocked     = &Error{Code: Locked}

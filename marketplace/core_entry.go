@@ -110,11 +110,10 @@ type Seal struct {
 // or guardian, D this person's own devices.
 type Class uint8
 
-// The classes that are sealed. Class A is text.
+// The classes that commands seal. Class A is text, and 4 is taken by class D.
 const (
 	ClassB Class = 2
 	ClassC Class = 3
-	ClassD Class = 4
 )
 
 // RingKind says whom a ring (a key that several devices share) is for.
@@ -161,7 +160,7 @@ const (
 	FieldLetterKind  Field = 18
 	FieldLetterAbout Field = 19 // the id of the booking or pairing
 	FieldLetterText  Field = 20
-	FieldRingSecret  Field = 21
+	_                Field = 21 // a ring's secret: the number is taken
 	FieldSource      Field = 22 // where a cap policy's or a record's figures come from
 	FieldReference   Field = 23 // the record's id in an imported spreadsheet
 	FieldHouseRules  Field = 24

@@ -55,7 +55,7 @@ func (e *Error) Error() string { return e.Message }
 // Unwrap returns the cause.
 func (e *Error) Unwrap() error { return e.Err }
 
-// Is matches an Error with the same code and no message, so that errors.Is(err, ErrNotFree) works.
+// Is matches an Error with the same code and no message, so that errors.Is(err, ErrNotFound) works.
 func (e *Error) Is(target error) bool {
 	t, ok := target.(*Error)
 	return ok && t.Message == "" && t.Code == e.Code

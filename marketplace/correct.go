@@ -60,12 +60,10 @@ type correcting struct {
 
 // run first applies any commands that have to come before the correction.
 func (c CorrectBooking) run(v View, first ...Command) (*correcting, error) {
-	if reader, ok := ViewAs[QueryView](v); ok {
-		_, isDry := ViewAs[dryRun](v)
-		v = reader.WithPast()
-		if isDry {
-			v = dryRun{v}
-		}
+	_, isDry := ViewAs[dryRun](v)
+	v = withPast(v)
+	if isDry {
+		v = dryRun{v}
 	}
 	r, b, err := onSide(v, c.Booking, SideNone)
 	if err != nil {

@@ -90,18 +90,6 @@ func (b *Booking) readDues(v View) (all []Due) {
 	return all
 }
 
-// AsLanded returns the booking as if its guests were recorded as arriving on a late landing's night.
-//
-// Deprecated: Use [Booking.Days]. This makes an arrival up, and each caller has to remember it.
-func (b *Booking) AsLanded(first FirstNight) *Booking {
-	if !first.Undecided || !b.ArrivedOn.IsZero() || first.On <= b.Dates.From || first.On >= b.Dates.To {
-		return b
-	}
-	landed := *b
-	landed.ArrivedOn = first.On
-	return &landed
-}
-
 // OutdatedChange returns a lead's open proposal of a first night that does not fit the landing, or nil.
 func (b *Booking) OutdatedChange(lands, now Instant) *BookingChange {
 	c, isOpen := b.OpenChange(now)

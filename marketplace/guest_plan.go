@@ -225,11 +225,6 @@ func (p *GuestPlan) OpenBeds() (all []JourneyBed) {
 	return all
 }
 
-// BeganBeforeLanding reports whether the guest's landing has moved to after a booking's recorded arrival.
-func (p *GuestPlan) BeganBeforeLanding(booking ID) bool {
-	return slices.ContainsFunc(p.beds, func(b JourneyBed) bool { return b.Booking == booking && b.beganBeforeLanding(p.arrival) })
-}
-
 // OtherBed returns the last bed outside a room that the guest has for any of some nights. It is zero if there is none.
 func (p *GuestPlan) OtherBed(room ID, nights Range) (last Run) {
 	consider := func(r Run) {

@@ -69,7 +69,7 @@ func TestRentARoomCountsTheMainHomeOnly(t *testing.T) {
 		{marketplace.Declaration{Premises: marketplace.SecondHome, Since: l.from + 2}, 3143, 4714},
 		{marketplace.Declaration{Premises: marketplace.ConvertedFlat}, 0, 7857},
 	} {
-		l.host.Do(marketplace.DeclareRoom{Room: l.room, Declaration: c.said})
+		l.host.Do(marketplace.ChangeRoom{Room: l.room, Facts: l.Room(l.room).Facts, Declared: &c.said})
 		y := l.years()[0]
 		expect.Equal(t, y.Earned, c.main, c.said)
 		expect.Equal(t, y.OtherEarned, c.other, c.said)

@@ -73,10 +73,7 @@ func ruleNote(today Date, keys ...string) LawNote {
 
 // Tenure says what kind of occupier a guest of the room is, and how the stay ends.
 func (r *Room) Tenure(today Date) (occupier, notice LawNote) {
-	return tenure(r.Facts.Supply, r.Declared().Premises, r.Facts.Shared, today)
-}
-
-func tenure(supply Supply, p Premises, shared Shared, today Date) (occupier, notice LawNote) {
+	supply, p, shared := r.Facts.Supply, r.Declared().Premises, r.Facts.Shared
 	ends := func(keys ...string) LawNote { return LawNote{"Notice", RuleText(today, keys...)} }
 	switch {
 	case p == Annexe || p == SecondHome:
@@ -102,18 +99,6 @@ func tenure(supply Supply, p Premises, shared Shared, today Date) (occupier, not
 		notice.Text += " These notice rules do not apply if the guest is an assured tenant."
 	}
 	return occupier, notice
-}
-
-// OccupierNote returns the occupier of [Room.Tenure] for a room in the host's main home.
-func OccupierNote(s Shared) (title, text string) {
-	occupier, _ := tenure(SupplyHome, MainHome, s, MinDate)
-	return occupier.Title, occupier.Text
-}
-
-// NoticeNote returns the notice of [Room.Tenure] for a room in the host's main home.
-func NoticeNote(s Shared) string {
-	_, notice := tenure(SupplyHome, MainHome, s, MinDate)
-	return notice.Text
 }
 
 // TakesLodgers returns false where a guest may be a tenant, or stays on an organisation's own agreement.
@@ -202,21 +187,6 @@ func (d Declaration) drafts(room ID, current Declaration) []Draft {
 		return nil
 	}
 	return []Draft{{Fact: &RoomDeclared{Room: room, Declaration: d}}}
-}
-
-// DeclareRoom says what a room is part of, and whether those who must agree to its letting do.
-type DeclareRoom struct {
-	Room ID
-	Declaration
-}
-
-// Decide implements [Command].
-func (c DeclareRoom) Decide(v View) ([]Draft, error) {
-	r, err := roomToChange(v, c.Room)
-	if err != nil {
-		return nil, err
-	}
-	return ChangeRoom{Room: r.ID, Facts: r.Facts, Declared: &c.Declaration}.Decide(v)
 }
 
 // Undeclared lists what the host has yet to declare.

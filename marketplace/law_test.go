@@ -48,14 +48,15 @@ func TestTenureDependsOnWhichHomeItIs(t *testing.T) {
 
 func TestAHostMovesOut(t *testing.T) {
 	m := newMarket(t, func(c *marketplace.ListRoom) { c.Declared.Premises = marketplace.MainHome })
-	moved := marketplace.DeclareRoom{Room: m.room, Declaration: marketplace.Declaration{Premises: marketplace.SecondHome, Since: m.Today()}}
+	moved := marketplace.ChangeRoom{Room: m.room, Facts: m.Room(m.room).Facts}
+	moved.Declared = &marketplace.Declaration{Premises: marketplace.SecondHome, Since: m.Today()}
 	_, err := m.lead.Try(moved)
 	sentence(t, err, marketplace.NotAllowed, "Only the host")
 	m.host.Do(moved)
 	r := m.Room(m.room)
 	expect.Equal(t, r.PremisesOn(m.Today()-1), marketplace.MainHome)
 	expect.Equal(t, r.PremisesOn(m.Today()), marketplace.SecondHome)
-	moved.Premises = marketplace.StudentHall
+	moved.Declared.Premises = marketplace.StudentHall
 	_, err = m.host.Try(moved)
 	sentence(t, err, marketplace.Invalid, "cannot be used for this type of room")
 }

@@ -27,10 +27,8 @@ type NightsFilter struct {
 	GuestOrg  string
 	Area      string
 	Group     string
-	Follow    bool // count an organisation under its successor
-	WithMonth Date // Stays, for rent owed: only nights in the month of this date, whether or not they were empty
-	Offset    int
-	Limit     int
+	Follow    bool   // count an organisation under its successor
+	WithMonth Date   // Stays, for rent owed: only nights in the month of this date, whether or not they were empty
 	Supply    string // see [Stay.SupplyCode]
 	Unnamed   bool   // Stays: titles and guests may be empty, because decrypting names is slow
 }
@@ -143,19 +141,9 @@ func (s *Stay) SupplyCode() string {
 	return s.Supply.String()
 }
 
-// GroupNights groups stays as the filter asks, in the order of month, host organisation, guest organisation, area, staff
+// NightsReport groups stays as a filter asks, in the order of month, host organisation, guest organisation, area, staff
 // group and supply. Nights are counted by the month in which they begin. The rent of a part of a stay is what its nights add
-// to the rent of the stay, so that the parts of a stay add up to the penny however they are grouped. Limit and Offset
-// are left to the caller.
-func GroupNights(stays []Stay, f NightsFilter, sys *System) []NightsRow {
-	r := NewNightsReport(f, sys)
-	for i := range stays {
-		r.Add(&stays[i])
-	}
-	return r.Rows()
-}
-
-// NightsReport is the streaming form of GroupNights.
+// to the rent of the stay, so that the parts of a stay add up to the penny however they are grouped.
 type NightsReport struct {
 	f      NightsFilter
 	follow follower
@@ -190,7 +178,7 @@ func (r *NightsReport) Rows() []NightsRow {
 }
 
 // SelectStays returns the stays behind a figure, clipped to the filter's dates, so that their nights and money add up
-// to it. Limit and Offset are left to the caller.
+// to it.
 func SelectStays(stays []Stay, f NightsFilter, sys *System) []Stay {
 	follow := follower{sys: sys, f: f, to: map[string]string{}}
 	window := f.window()
@@ -465,19 +453,12 @@ func NotedLaterWords(n int, end Date) string {
 	return fmt.Sprintf("%d of these nights were recorded after %s.", n, after)
 }
 
-// StaysOf returns a stay for each booking of the room that has nights, and further stays if another guest's nights
+// EachStay calls take, reusing one Stay, for each booking of the room that has nights, and again if another guest's nights
 // interrupt it. Paid is [arrived, left), or runs to the booking's end if no departure is recorded; it never includes
 // tonight. A night counts if the calendar holds it, or if it was noted later and nobody else had the room. Planned is
 // the future nights of bookings that are accepted and not lapsed, confirmed or under way. The average is that of the
 // room's area in the cap version under which the rent was set. Two people in one room count as one night. Empty
 // nights are only known for a booking that has its guests' landings.
-func StaysOf(sys *System, r *Room, today Date) []Stay {
-	var stays []Stay
-	EachStay(sys, r, today, func(s *Stay) { stays = append(stays, *s) })
-	return stays
-}
-
-// EachStay is like StaysOf, but calls take with one reused Stay.
 func EachStay(sys *System, r *Room, today Date, take func(*Stay)) {
 	var s Stay
 	for _, b := range r.Bookings {

@@ -5,6 +5,7 @@ import (
 
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/markettest"
 )
 
 func TestADepartureEndsTheNightsBeforeTheCalendarReleasesThem(t *testing.T) {
@@ -16,7 +17,7 @@ func TestADepartureEndsTheNightsBeforeTheCalendarReleasesThem(t *testing.T) {
 	m.lead.Do(marketplace.MarkLeft{Booking: id, On: day(12, 14)})
 	expect.Equal(t, m.Booking(id).Held, m.dates)
 
-	stay := marketplace.StaysOf(m.System(), m.Room(m.room), day(2, 1))[0]
+	stay := markettest.StaysOf(m.System(), m.Room(m.room), day(2, 1))[0]
 	expect.Equal(t, stay.Paid, nights(day(12, 7), day(12, 14)))
 	expect.Equal(t, stay.Rent(), 11000)
 }
@@ -29,7 +30,7 @@ func TestNightsThatTheHostTookBackAreNotSlept(t *testing.T) {
 	room, b := *m.Room(m.room), *m.Booking(id)
 	b.State, b.Held.To = marketplace.StateConflict, day(12, 21)
 	room.Bookings = []*marketplace.Booking{&b}
-	expect.Equal(t, marketplace.StaysOf(m.System(), &room, day(2, 1))[0].Paid, nights(day(12, 7), day(12, 21)))
+	expect.Equal(t, markettest.StaysOf(m.System(), &room, day(2, 1))[0].Paid, nights(day(12, 7), day(12, 21)))
 }
 
 func TestAnAcceptanceIsPlannedUntilItsLastDayEnds(t *testing.T) {
@@ -37,6 +38,6 @@ func TestAnAcceptanceIsPlannedUntilItsLastDayEnds(t *testing.T) {
 	id := m.lead.Request(m.room, m.arrival, m.dates)
 	m.host.Do(marketplace.AcceptBooking{Booking: id})
 	last := m.Booking(id).ConfirmBy.Date()
-	expect.Len(t, marketplace.StaysOf(m.System(), m.Room(m.room), last), 1)
-	expect.Len(t, marketplace.StaysOf(m.System(), m.Room(m.room), last+1), 0)
+	expect.Len(t, markettest.StaysOf(m.System(), m.Room(m.room), last), 1)
+	expect.Len(t, markettest.StaysOf(m.System(), m.Room(m.room), last+1), 0)
 }

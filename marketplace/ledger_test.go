@@ -33,7 +33,7 @@ func TestStaysOf(t *testing.T) {
 	id := m.booked() // 7 December to 4 January
 	stay := func(today marketplace.Date) marketplace.Stay {
 		t.Helper()
-		stays := marketplace.StaysOf(m.System(), m.Room(m.room), today)
+		stays := markettest.StaysOf(m.System(), m.Room(m.room), today)
 		if len(stays) == 0 {
 			return marketplace.Stay{}
 		}
@@ -73,7 +73,7 @@ func TestStaysOf(t *testing.T) {
 func TestPlannedNightsLapse(t *testing.T) {
 	m := newMarket(t)
 	id := m.lead.Request(m.room, m.arrival, m.dates)
-	count := func() int { return len(marketplace.StaysOf(m.System(), m.Room(m.room), m.Today())) }
+	count := func() int { return len(markettest.StaysOf(m.System(), m.Room(m.room), m.Today())) }
 	if count() != 0 {
 		t.Error("a request counts as planned")
 	}
@@ -144,7 +144,7 @@ func TestGroupNights(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			var got []string
-			for _, r := range marketplace.GroupNights(stays(), c.f, sys) {
+			for _, r := range markettest.GroupNights(stays(), c.f, sys) {
 				month := ""
 				if !r.Month.IsZero() {
 					month = r.Month.String()[:7]
@@ -200,10 +200,10 @@ func TestGroupsAddUp(t *testing.T) {
 		all := someStays(rand.New(rand.NewPCG(rapid.Uint64().Draw(t, "seed"), 3)), rapid.IntRange(0, 60).Draw(t, "stays"))
 		by := marketplace.NightsBy(rapid.IntRange(0, 31).Draw(t, "by"))
 		cut := day(8, 1) + marketplace.Date(rapid.IntRange(0, 750).Draw(t, "cut"))
-		whole := sum(marketplace.GroupNights(all, marketplace.NightsFilter{}, sys))
-		expect.Equal(t, sum(marketplace.GroupNights(all, marketplace.NightsFilter{By: by}, sys)), whole)
-		before := marketplace.GroupNights(all, marketplace.NightsFilter{By: by, To: cut}, sys)
-		after := marketplace.GroupNights(all, marketplace.NightsFilter{By: by, From: cut}, sys)
+		whole := sum(markettest.GroupNights(all, marketplace.NightsFilter{}, sys))
+		expect.Equal(t, sum(markettest.GroupNights(all, marketplace.NightsFilter{By: by}, sys)), whole)
+		before := markettest.GroupNights(all, marketplace.NightsFilter{By: by, To: cut}, sys)
+		after := markettest.GroupNights(all, marketplace.NightsFilter{By: by, From: cut}, sys)
 		expect.Equal(t, sum(slices.Concat(before, after)), whole)
 		n := 0
 		for _, s := range marketplace.SelectStays(all, marketplace.NightsFilter{From: cut}, sys) {
@@ -221,7 +221,7 @@ func BenchmarkGroupNights(b *testing.B) {
 	for _, by := range []marketplace.NightsBy{marketplace.ByMonth, marketplace.ByMonth | marketplace.ByHostOrg | marketplace.ByGuestOrg | marketplace.ByArea | marketplace.ByGroup} {
 		b.Run(fmt.Sprintf("by=%d", by), func(b *testing.B) {
 			for b.Loop() {
-				marketplace.GroupNights(all, marketplace.NightsFilter{By: by, Follow: true}, sys)
+				markettest.GroupNights(all, marketplace.NightsFilter{By: by, Follow: true}, sys)
 			}
 		})
 	}

@@ -26,19 +26,6 @@ var needFeatures = []struct {
 	{NeedNoSmoking, NoSmoking},
 }
 
-// Wanted returns the features and the bathroom that meet the needs. No listing says whether it is quiet by day.
-func (n Needs) Wanted() (features Features, bathroom Bathroom) {
-	for _, m := range needFeatures {
-		if n&m.need != 0 {
-			features |= m.feature
-		}
-	}
-	if n&NeedOwnBathroom != 0 {
-		bathroom = BathroomPrivate
-	}
-	return features, bathroom
-}
-
 // Unsaid returns the needs that a listing does not promise to meet. A missing feature means "not said" as often as "no".
 func (n Needs) Unsaid(f *RoomFacts) Needs {
 	for _, m := range needFeatures {
@@ -114,14 +101,8 @@ func (p Personal) OtherNeeds() (all []string) {
 	return all
 }
 
-// Cautions returns what a lead must check before these people are booked into a room, in sentences.
-func Cautions(f *RoomFacts, guests ...*ArrivalRow) []string {
-	p := Placement{Room: &Room{Facts: *f}, Party: PartyOf(guests...)}
-	return p.Cautions(p.Check(fit.Traceable | fit.Reported | fit.Mismatch | fit.Questions))
-}
-
 // Question returns what to ask a host before confirming: the needs that the listing does not mention, apart from those in
-// [Cautions]. It may be empty. A need can reveal a religion, so this must never go into an email.
+// [Placement.Cautions]. It may be empty. A need can reveal a religion, so this must never go into an email.
 func (n Needs) Question(f *RoomFacts) string {
 	n = n.Unsaid(f) &^ needsOfSize
 	for _, c := range needCautions {
@@ -133,7 +114,7 @@ func (n Needs) Question(f *RoomFacts) string {
 	return "Ask the host first about: " + strings.ToLower(strings.Join(n.Labels(), ", ")) + ". Emails to hosts do not mention needs."
 }
 
-// Facts returns what [Cautions] needs to know about a room that a search found.
+// Facts returns what a [Placement] needs to know about a room that a search found.
 func (h *RoomHit) Facts() *RoomFacts {
 	return &RoomFacts{Guests: h.Sleeps, Features: h.Features, Bathroom: h.Bathroom}
 }
@@ -152,7 +133,7 @@ func (r *Room) CautionsAbout(v View, b *Booking, asked fit.Findings) ([]string, 
 	return p.cautions(p.Check(asked), confirmed), nil
 }
 
-// Cautions is [Cautions] for a booking, with its guests' needs as they are now.
+// Cautions returns what a lead must check about a booking, with its guests' needs as they are now.
 func (r *Room) Cautions(v View, b *Booking) ([]string, error) {
 	all, err := r.uncheckedCautions(v, b)
 	if err != nil {

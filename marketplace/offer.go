@@ -59,18 +59,6 @@ func (o *Offer) Taken() int {
 // clash is the minimum time between two one-off pairings that share a slot.
 const clash = Instant(4 * 60 * 60)
 
-// Busy reports whether all the volunteer's slots are taken around that time, ignoring one pairing.
-func (o *Offer) Busy(at Instant, except ID) bool {
-	n := 0
-	for _, p := range o.Pairings {
-		apart := max(p.Facts.At-at, at-p.Facts.At)
-		if p.ID != except && p.State == PairingAccepted && (!o.Facts.Kind.OneOff() || apart < clash) {
-			n++
-		}
-	}
-	return n >= o.Means
-}
-
 // BuddyDays is the minimum time between the starts of two newcomers who share a buddy's slot: twelve weeks.
 const BuddyDays = 12 * 7
 

@@ -123,13 +123,13 @@ func TestPlacementFindings(t *testing.T) {
 		for code := range fit.All.Each() {
 			expect.Equal(t, p.Refusal(p.Check(code)) != nil, c.want.Has(code), c.name)
 		}
-		expect.Equal(t, p.Room.Tried(ada, p.Nights, now), c.want.Has(fit.TurnedDown|fit.AskedAlready) || p.sent != nil, c.name)
 		seen |= c.want
 	}
 	expect.Equal(t, fit.All&^seen, fit.HostLeft|fit.OverCap, "only these need a system, and the commands' tests have them")
 }
 
 func TestCautionsForAListing(t *testing.T) {
-	expect.Equal(t, Cautions(&RoomFacts{}, &ArrivalRow{Needs: NeedCouple | NeedStepFree | NeedHalalKitchen}),
+	p := Placement{Room: &Room{}, Party: PartyOf(&ArrivalRow{Needs: NeedCouple | NeedStepFree | NeedHalalKitchen})}
+	expect.Equal(t, p.Cautions(p.Check(fit.Mismatch|fit.Questions)),
 		[]string{"This room sleeps 1, but 2 people are coming.", StepFreeCaution})
 }

@@ -29,11 +29,9 @@ type Queries interface {
 	Thread(ctx context.Context, about ID) ([]Letter, error)
 
 	Arrivals(ctx context.Context, f ArrivalFilter) ([]ArrivalRow, error)
-	CountArrivals(ctx context.Context, f ArrivalFilter) (int, error)
 	ArrivalDetail(ctx context.Context, id ID) (ArrivalDetail, error)
 
 	Offers(ctx context.Context, f OfferFilter) ([]OfferRow, error)
-	CountOffers(ctx context.Context, f OfferFilter) (int, error)
 	OfferDetail(ctx context.Context, id ID) (OfferDetail, error)
 	Pairings(ctx context.Context, f PairingFilter) ([]PairingRow, error)
 
@@ -46,8 +44,6 @@ type Queries interface {
 	Organisations(ctx context.Context) ([]OrgRow, error)
 	Members(ctx context.Context) ([]MemberRow, error)
 	CapPolicies(ctx context.Context) ([]CapPolicy, error)
-	// CapPreview counts what a cap would mean for the rooms that are live now, the areas with the most over it first.
-	CapPreview(ctx context.Context, percent int, areas []CapArea) (CapPreview, error)
 	// Audit returns the entries that wait, are void or need a newer Settle.
 	Audit(ctx context.Context) ([]AuditRow, error)
 }

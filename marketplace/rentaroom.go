@@ -103,17 +103,6 @@ type HostIncome struct {
 	Dates       Range  // of its nights in the year
 }
 
-// AllowanceOf returns the limit of a host's homes: the lowest that they gave, AllowanceFull where they gave none.
-func AllowanceOf(homes []HomeAdded) Pence {
-	limit := AllowanceFull
-	for _, h := range homes {
-		if h.Allowance > 0 {
-			limit = min(limit, h.Allowance)
-		}
-	}
-	return limit
-}
-
 // RentARoomLimit returns the limit in the tax year of a day: halved where somebody else has income from letting in the home.
 func RentARoomLimit(shared bool, on Date) Pence {
 	key := "rent_a_room_limit"
@@ -123,11 +112,6 @@ func RentARoomLimit(shared bool, on Date) Pence {
 	return Pence(RuleOn(key, on).Number)
 }
 
-// HostYearsOf is [Lettings.Years] for stays in a main home with one limit for all years; zero is the whole limit.
-func HostYearsOf(stays []Stay, allowance Pence, today Date) []HostYear {
-	return (&Lettings{Stays: stays, limit: max(allowance, 0)}).Years(today)
-}
-
 // Lettings holds one host's homes, rooms and stays.
 type Lettings struct {
 	Homes []*Home
@@ -135,8 +119,6 @@ type Lettings struct {
 	Stays []Stay
 
 	Unrecorded []Range // see [HostYear]
-
-	limit Pence // replaces the limit of every year
 }
 
 // Years is the host's income by tax year against the Rent a Room limit, from the earliest year with a night to the
@@ -220,7 +202,7 @@ func (l *Lettings) year(year Range, main, other []Stay) HostYear {
 			h.Home, h.Shared = home.ID, shared
 		}
 	}
-	if h.Limit = cmp.Or(l.limit, RentARoomLimit(h.Shared, year.From)); h.Expected > h.Limit {
+	if h.Limit = RentARoomLimit(h.Shared, year.From); h.Expected > h.Limit {
 		h.CrossesOn = crossing(main, year, h.Limit)
 	}
 	return h

@@ -69,7 +69,7 @@ func TestHostYears(t *testing.T) {
 		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			got := marketplace.HostYearsOf(c.stays, c.allowance, c.today)
+			got := hostYears(c.stays, c.allowance, c.today)
 			expect.Len(t, got, len(c.want))
 			for i, w := range c.want {
 				g := year{got[i].Year, got[i].Earned, got[i].Expected, got[i].Nights, got[i].CrossesOn}
@@ -93,7 +93,7 @@ func TestHostYearsAddUp(t *testing.T) {
 		for _, s := range all {
 			want += marketplace.Rent(s.Week, s.Paid.Nights()+max(0, s.Planned.Nights()))
 		}
-		for _, y := range marketplace.HostYearsOf(all, marketplace.AllowanceShared, day(11, 2)) {
+		for _, y := range hostYears(all, marketplace.AllowanceShared, day(11, 2)) {
 			got += y.Expected
 			var parts marketplace.Pence
 			for _, p := range y.PerBooking {
@@ -112,20 +112,11 @@ func TestHostYearsAddUp(t *testing.T) {
 	})
 }
 
-func TestAllowanceOf(t *testing.T) {
-	full, shared := marketplace.HomeAdded{Allowance: marketplace.AllowanceFull}, marketplace.HomeAdded{Allowance: marketplace.AllowanceShared}
-	for _, c := range []struct {
-		name  string
-		homes []marketplace.HomeAdded
-		want  marketplace.Pence
-	}{
-		{"no home", nil, 750000},
-		{"one", []marketplace.HomeAdded{full}, 750000},
-		{"shared", []marketplace.HomeAdded{full, shared}, 375000},
-		{"not said", []marketplace.HomeAdded{{}}, 750000},
-	} {
-		if got := marketplace.AllowanceOf(c.homes); got != c.want {
-			t.Errorf("%s: %s, want %s", c.name, got, c.want)
-		}
+// hostYears is for stays in a main home, which somebody else also lets if the allowance is the shared one.
+func hostYears(stays []marketplace.Stay, allowance marketplace.Pence, today marketplace.Date) []marketplace.HostYear {
+	home := &marketplace.Home{}
+	if allowance == marketplace.AllowanceShared {
+		home.Letting = &marketplace.SharedLetting{Days: []marketplace.Range{{From: marketplace.MinDate, To: marketplace.MaxDate}}}
 	}
+	return (&marketplace.Lettings{Homes: []*marketplace.Home{home}, Stays: stays}).Years(today)
 }

@@ -78,8 +78,10 @@ func TestOccupier(t *testing.T) {
 		{marketplace.SharedNo, "Occupier with basic protection", "the host needs a court order", "notice to quit"},
 		{marketplace.SharedUnknown, "The host has not said which rooms are shared", "Ask the host", "The host has not entered this yet"},
 	} {
-		title, text := marketplace.OccupierNote(c.shared)
-		notice := marketplace.NoticeNote(c.shared)
+		room := marketplace.Room{Facts: marketplace.RoomFacts{Supply: marketplace.SupplyHome, Shared: c.shared}}
+		room.Declarations = []marketplace.Declaration{{Premises: marketplace.MainHome}}
+		occupier, ending := room.Tenure(marketplace.MinDate)
+		title, text, notice := occupier.Title, occupier.Text, ending.Text
 		if title != c.title || !strings.Contains(text, c.text) || !strings.Contains(notice, c.notice) {
 			t.Errorf("%v: %q, %q, %q", c.shared, title, text, notice)
 		}

@@ -157,9 +157,9 @@ func FuzzFoldRoom(f *testing.F) {
 			r.ActionsFor(m.System(), b, actor, now)
 			r.RightToRentNote(b, now)
 		}
-		stays := marketplace.StaysOf(m.System(), r, m.Today())
-		marketplace.HostYearsOf(stays, 0, m.Today())
-		marketplace.GroupNights(stays, marketplace.NightsFilter{By: marketplace.ByMonth | marketplace.ByGroup}, m.System())
+		stays := markettest.StaysOf(m.System(), r, m.Today())
+		hostYears(stays, 0, m.Today())
+		markettest.GroupNights(stays, marketplace.NightsFilter{By: marketplace.ByMonth | marketplace.ByGroup}, m.System())
 	})
 }
 

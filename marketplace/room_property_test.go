@@ -369,7 +369,7 @@ func checkRoom(t fataler, sys *marketplace.System, r *marketplace.Room, today ma
 			t.Fatalf("a step was left out: %+v", b)
 		}
 	}
-	stays := marketplace.StaysOf(sys, r, today)
+	stays := markettest.StaysOf(sys, r, today)
 	for i, s := range stays {
 		for _, o := range stays[:i] {
 			if s.Paid.Nights() > 0 && o.Paid.Nights() > 0 && s.Paid.Overlaps(o.Paid) {

@@ -325,13 +325,6 @@ func (r *Room) Vacancies(sys *System, now Instant) []Range {
 	return subtractRanges([]Range{{now.Date() + Date(r.Facts.NoticeDays), MaxDate}}, joinRanges(taken))
 }
 
-// Tried reports whether the host has refused the arrival some of these nights or has yet to answer, or whether the guest
-// has given up this room because of the room itself.
-func (r *Room) Tried(arrival ID, nights Range, now Instant) bool {
-	p := Placement{Room: r, Party: Party{Arrivals: []ID{arrival}}, Nights: nights, Now: now}
-	return p.Check(fit.TurnedDown|fit.AskedAlready) != 0
-}
-
 // isHosts reports whether a reason means that the host can take no guest at all.
 func (r Reason) isHosts() bool { return r.Plain() == ReasonHostUnavailable }
 

@@ -71,12 +71,12 @@ func TestOneGuestMovesOutAndTheRoomCountsAsBefore(t *testing.T) {
 
 	s.lead.Do(marketplace.RemoveGuest{Booking: s.stay, Arrival: s.ada, On: s.dates.From + 7, OwnHome: true})
 	expect.Len(t, s.bedGaps(s.ada), 0)
-	stay := marketplace.StaysOf(s.System(), s.Room(s.room), s.Today())[0]
+	stay := markettest.StaysOf(s.System(), s.Room(s.room), s.Today())[0]
 	expect.Equal(t, stay.Paid.Nights(), 10)
 	expect.Equal(t, stay.People, 2)
 
 	s.lead.Do(marketplace.RemoveGuest{Booking: s.stay, Arrival: s.ada})
-	expect.Equal(t, marketplace.StaysOf(s.System(), s.Room(s.room), s.Today())[0].Persons, []marketplace.ID{s.bea})
+	expect.Equal(t, markettest.StaysOf(s.System(), s.Room(s.room), s.Today())[0].Persons, []marketplace.ID{s.bea})
 	s.CheckRefold(1, 3)
 }
 

@@ -33,7 +33,7 @@ func TestAnImportedStayKeepsItsPastNightsIfTheRestAreTaken(t *testing.T) {
 
 	slept := func() (all []marketplace.Stay) {
 		lead.Do(roomDuties{room})
-		for _, s := range marketplace.StaysOf(w.System(), w.Room(room), w.Today()) {
+		for _, s := range markettest.StaysOf(w.System(), w.Room(room), w.Today()) {
 			if s.Paid.Nights() > 0 {
 				all = append(all, s)
 			}

@@ -31,7 +31,7 @@ func newLodging(t *testing.T) *lodging {
 // slept is the nights of the room that count, by booking.
 func (l *lodging) slept() map[marketplace.ID]int {
 	nights := map[marketplace.ID]int{}
-	for _, s := range marketplace.StaysOf(l.System(), l.Room(l.room), l.Today()) {
+	for _, s := range markettest.StaysOf(l.System(), l.Room(l.room), l.Today()) {
 		nights[s.Booking] += s.Paid.Nights()
 	}
 	return nights
@@ -186,7 +186,7 @@ func TestAnArrivalOutlastsAChangeOfPlanMadeApart(t *testing.T) {
 			p.lead.Do(marketplace.MarkLeft{Booking: p.booking})
 			p.lead.Online()
 			nights := 0
-			for _, s := range marketplace.StaysOf(p.System(), p.Room(p.RoomIDs()[0]), p.Today()+9) {
+			for _, s := range markettest.StaysOf(p.System(), p.Room(p.RoomIDs()[0]), p.Today()+9) {
 				nights += s.Paid.Nights()
 			}
 			if nights != 3 {

@@ -13,10 +13,7 @@ import (
 // log adapts the store to replica.Log.
 type log struct{ store *sqlite.Store }
 
-var (
-	_ replica.Log     = log{}
-	_ replica.Remover = log{}
-)
+var _ replica.Log = log{}
 
 // LogOf adapts the store to replica.Log, for other drivers of an engine.
 func LogOf(store *sqlite.Store) replica.Log { return log{store} }
@@ -36,7 +33,7 @@ func (l log) Read(ctx context.Context, ranges []oplog.Range, maxBytes int) ([]*o
 	return l.store.ReadRuns(ctx, ranges, maxBytes)
 }
 
-// Removals implements replica.Remover.
+// Removals implements replica.Log.
 func (l log) Removals(ctx context.Context) (r replica.Removals, err error) {
 	r.Places, r.Devices, err = l.store.RecentRemovals(ctx)
 	return r, err
@@ -107,7 +104,7 @@ func (l log) StoreBlob(ctx context.Context, blob []byte) error {
 	return nil // no room shows it: that is no fault of the disk
 }
 
-// GiveWay implements replica.Yielder. The engine knows how far the log is shared.
+// GiveWay implements replica.Log. The engine knows how far the log is shared.
 func (l log) GiveWay(ctx context.Context, theirs []*oplog.Run) error {
 	_, err := l.store.GiveWay(ctx, theirs, 0)
 	return err

@@ -19,11 +19,6 @@ import (
 	"settle.example/settle/marketplace/sqlite"
 )
 
-var (
-	_ reply.Store   = (*sqlite.Store)(nil)
-	_ reply.Records = (*sqlite.Store)(nil)
-)
-
 // importRepliesCmd imports the answers that came by email.
 type importRepliesCmd struct {
 	Files   []string `arg:"" name:"file" help:"Saved emails (.eml or .msg), a folder of them, a CSV export or rows copied from your inbox. Use - to read standard input."`

@@ -99,10 +99,6 @@ func (l fillable) Store(ctx context.Context, runs []*oplog.Run) (replica.Stored,
 	return l.Log.Store(ctx, runs)
 }
 
-func (l fillable) Removals(ctx context.Context) (replica.Removals, error) {
-	return l.Log.(replica.Remover).Removals(ctx)
-}
-
 func (y *year) serve(n *computer) {
 	var err error
 	n.node, err = replication.Start(y.Context(), y.store(n), replication.Options{Listen: n.address(), AlwaysOn: true, Tune: func(g *gossip.Config) {

@@ -13,21 +13,32 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"settle.example/settle/internal/feature/delivery"
+	"settle.example/settle/internal/feature/shortage"
+	"settle.example/settle/internal/feature/support"
 	"settle.example/settle/internal/orgname"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/helpcount"
+	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/report"
+	"settle.example/settle/marketplace/safety"
 )
 
 // Source is what the package reads. The store is one.
 type Source interface {
 	helpcount.Source
+	support.Source
+	shortage.Source
+	safety.Source
+	delivery.SilenceSource
+	report.CaveatSource
+	payment.BooksSource
 	Me(context.Context) (marketplace.Me, error)
 	Organisations(context.Context) ([]marketplace.OrgRow, error)
 	ProgressFacts(context.Context) (marketplace.ProgressFacts, error)
-	EachJourney(ctx context.Context, landed marketplace.Range, visit func(*marketplace.Journey)) error
 	Offers(context.Context, marketplace.OfferFilter) ([]marketplace.OfferRow, error)
 	Nights(context.Context, marketplace.NightsFilter) ([]marketplace.NightsRow, error)
+	Stays(context.Context, marketplace.NightsFilter) ([]marketplace.Stay, error)
 	FixBlocks(ctx context.Context, enough int) ([]marketplace.Date, error)
 }
 

@@ -91,7 +91,7 @@ func (p *Progress) Cover(ctx context.Context, months int) (*Cover, error) {
 func (p *Progress) CoverOf(ctx context.Context, landed marketplace.Range) (*Cover, error) {
 	landed.To = min(cmp.Or(landed.To, marketplace.MaxDate), p.Today+1)
 	c := &Cover{Landed: landed, p: p, internal: p.exact, arrivals: map[string]int{}, shares: map[orgStep]Share{}, places: map[orgKind]int{}}
-	people, err := p.arrived(ctx, support.Filter{Landed: landed, Detail: support.Steps})
+	people, err := p.src.Arrived(ctx, support.Filter{Landed: landed, Detail: support.Steps})
 	if err != nil {
 		return nil, err
 	}
@@ -111,11 +111,7 @@ func (p *Progress) CoverOf(ctx context.Context, landed marketplace.Range) (*Cove
 }
 
 func (c *Cover) readSilence(ctx context.Context) error {
-	src, ok := c.p.src.(delivery.SilenceSource)
-	if !ok {
-		return nil
-	}
-	silent, err := src.SilentTrusts(ctx)
+	silent, err := c.p.src.SilentTrusts(ctx)
 	byName := map[string]marketplace.Date{}
 	for org, since := range silent {
 		if since < c.Landed.To {

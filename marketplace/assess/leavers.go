@@ -1,36 +1,10 @@
 package assess
 
 import (
-	"context"
 	"fmt"
 
-	"settle.example/settle/internal/feature/support"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/report"
 )
-
-// LeaverSource is a [Source] that knows who has left their trust.
-type LeaverSource interface {
-	EachLeaver(ctx context.Context, landed marketplace.Range, visit func(org string, stayed marketplace.Range)) error
-}
-
-// arrived makes do without leavers' steps if the source was written for an earlier version.
-func (p *Progress) arrived(ctx context.Context, f support.Filter) (all support.People, err error) {
-	if src, ok := p.src.(support.Source); ok {
-		return src.Arrived(ctx, f)
-	}
-	err = p.src.EachJourney(ctx, f.Landed, func(j *marketplace.Journey) {
-		person := support.Of(j, p.Today)
-		person.Org, person.Landed = p.System.OrgOn(j.Org, p.Today), max(j.Lands.Date(), f.Landed.From)
-		all = append(all, &person)
-	})
-	if src, ok := p.src.(LeaverSource); ok && err == nil {
-		err = src.EachLeaver(ctx, f.Landed, func(org string, stayed marketplace.Range) {
-			all = append(all, &support.Person{Org: p.System.OrgOn(org, p.Today), Landed: stayed.From, Left: stayed.To})
-		})
-	}
-	return all, err
-}
 
 // LeftWithin returns how many of an organisation's arrivals are recorded as having left within some months of arriving.
 func (c *Cover) LeftWithin(org string, months int) report.Cell {

@@ -41,7 +41,7 @@ type paper struct {
 	cost    *costs // nil if the author may not know it
 
 	uncheckedRooms bool
-	safety         *guestSafety // nil if the source has no safety records
+	safety         guestSafety
 }
 
 // topic is one part of a paper. Without sections it is left out, and only named on the front page.
@@ -70,8 +70,10 @@ func (p *Progress) BoardPaper(ctx context.Context, wanted PaperPeriod) (report.R
 	if err := b.read(ctx, wanted); err != nil {
 		return report.Report{}, err
 	}
-	topics := slices.Concat([]topic{b.nightsTopic(b.chart)}, b.safetyTopics(),
-		[]topic{b.helpTopic(), b.supportTopic(), b.offersTopic(), b.workforceTopic(), b.assessmentTopic(), b.planTopic()})
+	topics := []topic{
+		b.nightsTopic(b.chart), b.safetyTopic(), b.helpTopic(), b.supportTopic(), b.offersTopic(), b.workforceTopic(),
+		b.assessmentTopic(), b.planTopic(),
+	}
 	r := b.assemble(b.frontPage(topics, b.chart), topics)
 	if anyShown(topics) { // last, because programs may find the others by position
 		r.Sections, r.Notes = append(r.Sections, b.homesSection()), append(r.Notes, b.homesNote())
@@ -97,13 +99,11 @@ func (b *paper) read(ctx context.Context, wanted PaperPeriod) (err error) {
 	if err := b.readHomes(ctx); err != nil {
 		return err
 	}
-	if err := b.readShortages(ctx); err != nil {
+	if b.outlook, err = b.src.BedShortages(ctx); err != nil {
 		return err
 	}
-	if src, ok := b.src.(report.CaveatSource); ok {
-		if b.uncheckedRooms, err = src.BookedUnchecked(ctx, b.periods.now.Range); err != nil {
-			return err
-		}
+	if b.uncheckedRooms, err = b.src.BookedUnchecked(ctx, b.periods.now.Range); err != nil {
+		return err
 	}
 	if b.safety, err = b.readSafety(ctx, b.periods); err != nil {
 		return err
@@ -149,7 +149,7 @@ func (b *paper) readPeople(ctx context.Context) (err error) {
 	if b.year, err = b.CoverOf(ctx, monthsBefore(landed.To, CoverMonths)); err != nil {
 		return err
 	}
-	b.recent, err = b.arrived(ctx, support.Filter{Landed: monthsBefore(b.Today+1, retentionMonths)})
+	b.recent, err = b.src.Arrived(ctx, support.Filter{Landed: monthsBefore(b.Today+1, retentionMonths)})
 	return err
 }
 

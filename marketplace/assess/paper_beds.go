@@ -2,20 +2,12 @@ package assess
 
 import (
 	"cmp"
-	"context"
 	"slices"
 
 	"settle.example/settle/internal/feature/shortage"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/report"
 )
-
-func (b *paper) readShortages(ctx context.Context) (err error) {
-	if src, ok := b.src.(shortage.Source); ok {
-		b.outlook, err = src.BedShortages(ctx)
-	}
-	return err
-}
 
 // shortHospitals returns a row for each group of hospitals, soonest first. It never says how many people lack a bed.
 func (b *paper) shortHospitals() (rows [][]report.Cell) {

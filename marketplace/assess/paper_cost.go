@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -16,11 +15,6 @@ const costNote = "The cost is the part of the rent that trusts are recorded as p
 const hiddenCostNote = " It is hidden if either the cost or the remaining rent covers fewer than 8 guests or only one room."
 
 const nightlyCostNote = "The cost for each night is the cost divided by all the nights that guests stayed, whoever paid."
-
-type costSource interface {
-	payment.BooksSource
-	Stays(context.Context, marketplace.NightsFilter) ([]marketplace.Stay, error)
-}
 
 // costs is what trusts spent in both periods.
 type costs struct {
@@ -56,23 +50,22 @@ func (c cost) aNight() report.Cell {
 
 // readCost returns what trusts spent. A lead can only include their own trust, and other members none.
 func (b *paper) readCost(ctx context.Context) (c *costs, err error) {
-	src, ok := b.src.(costSource)
-	if !ok || !b.me.Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
+	if !b.me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
 		return nil, nil
 	}
 	c = &costs{}
 	if !b.me.Roles.Has(marketplace.RoleCoordinator) {
 		c.org = b.System.OrgOn(b.me.Org, b.Today)
 	}
-	if c.now, err = costIn(ctx, src, b.periods.now, c.org); err != nil {
+	if c.now, err = costIn(ctx, b.src, b.periods.now, c.org); err != nil {
 		return nil, err
 	}
-	c.previous, err = costIn(ctx, src, b.periods.previous, c.org)
+	c.previous, err = costIn(ctx, b.src, b.periods.previous, c.org)
 	c.now.amount, c.previous.amount = b.roundAmount(c.now.amount), b.roundAmount(c.previous.amount)
 	return c, err
 }
 
-func costIn(ctx context.Context, src costSource, in period, only string) (cost, error) {
+func costIn(ctx context.Context, src Source, in period, only string) (cost, error) {
 	whole := in.total
 	if only != "" {
 		whole = in.of(only)

@@ -53,16 +53,16 @@ func (b *paper) keyFigures() []report.Section {
 	} else if hasUnrecorded {
 		nights()
 	}
-	if b.exact && b.safety != nil && b.safety.now.HostsWithGuests > 0 {
+	if b.exact && b.safety.now.HostsWithGuests > 0 {
 		row(approvedLabel, approvals(b.safety.now).Cell(), approvals(b.safety.previous).Cell(), report.Int)
 	}
 	if (b.printed || b.exact) && now.calls.due > 0 {
 		row(phonedLabel, b.phoned(now), b.phoned(previous), report.Int)
 	}
-	if s := b.safety; s != nil && s.now.Guests+s.previous.Guests > 0 {
+	if s := b.safety; s.now.Guests+s.previous.Guests > 0 {
 		row("Guests who felt safe"+b.only(s.org), b.feltSafeOf(s.now), b.feltSafeOf(s.previous), report.Int)
 	}
-	if s := b.safety; s != nil && s.now.Opened+s.previous.Opened > 0 {
+	if s := b.safety; s.now.Opened+s.previous.Opened > 0 {
 		detail("Incidents opened"+b.only(s.org), report.PublishPeople(s.now.Opened), report.PublishPeople(s.previous.Opened), report.Int)
 	}
 	for _, kind := range []helpcount.Kind{helpcount.Pickups, helpcount.Buddies} {

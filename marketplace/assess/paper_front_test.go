@@ -119,7 +119,7 @@ func TestNoRiskIsMadeFromAHiddenFigure(t *testing.T) {
 	p := s.read(t)
 	b := &paper{Progress: p}
 	riskOf := func(f safety.Figures) string {
-		b.safety = &guestSafety{now: f}
+		b.safety = guestSafety{now: f}
 		return strings.Join(b.safetyRisk().facts, " ")
 	}
 	expect.Equal(t, riskOf(safety.Figures{Hosts: 1}), "", "nobody has stayed")
@@ -138,11 +138,11 @@ func TestNoRiskIsMadeFromAHiddenFigure(t *testing.T) {
 }
 
 func TestALeadsSafetyFiguresNameTheirTrust(t *testing.T) {
-	b := &paper{Progress: (&source{}).read(t), safety: &guestSafety{allowed: true, org: "A", now: safety.Figures{Opened: 2}}}
+	b := &paper{Progress: (&source{}).read(t), safety: guestSafety{allowed: true, org: "A", now: safety.Figures{Opened: 2}}}
 	expect.Contains(t, b.safetyRisk().topic, "Guest safety (A only)")
 	expect.Equal(t, fmt.Sprint(b.keyFigures()[0].Table.Rows), "[[Incidents opened (A only) * 0 ]]")
-	b.safety = &guestSafety{}
-	expect.Equal(t, leftOut(b.safetyTopics()), []string{"Only a coordinator or a recruitment lead can include figures on guest safety."})
+	b.safety = guestSafety{}
+	expect.Equal(t, leftOut([]topic{b.safetyTopic()}), []string{"Only a coordinator or a recruitment lead can include figures on guest safety."})
 }
 
 func TestGapsAreNamedOnceInsteadOfFillingTables(t *testing.T) {
@@ -285,7 +285,7 @@ func TestSilenceIsNotReadAsFeelingSafe(t *testing.T) {
 		{Guests: 30, FeltSafe: 30, Unread: 1}:      "[Some answers are not counted",
 		{Guests: 30, FeltSafe: 30}:                 "[]",
 	} {
-		b.safety = &guestSafety{allowed: true, now: f}
+		b.safety = guestSafety{allowed: true, now: f}
 		expect.Contains(t, fmt.Sprint(b.answersRisk().facts), want, f)
 	}
 }
@@ -293,7 +293,7 @@ func TestSilenceIsNotReadAsFeelingSafe(t *testing.T) {
 func TestAPaperThatMentionsAnIncidentIsForAPrivateMeeting(t *testing.T) {
 	b := &paper{cover: &Cover{}, Progress: &Progress{}}
 	for f, private := range map[safety.Figures]bool{{Opened: 1}: true, {StillOpen: 1}: true, {Hosts: 1}: false} {
-		b.safety = &guestSafety{allowed: true, now: f}
+		b.safety = guestSafety{allowed: true, now: f}
 		expect.Equal(t, strings.Contains(fmt.Sprint(requests([]risk{b.safetyRisk()})), "private meeting"), private, f)
 	}
 	earlier := safetySection("", safety.Figures{}, safety.Figures{Opened: 1}, false)

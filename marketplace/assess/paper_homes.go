@@ -31,7 +31,7 @@ func (b *paper) readHomes(ctx context.Context) (err error) {
 			p.ledger.Supply[i].Nights = b.roundNights(row.Nights)
 		}
 	}
-	earlier, err := b.arrived(ctx, support.Filter{Landed: previous.Range, Detail: support.Steps})
+	earlier, err := b.src.Arrived(ctx, support.Filter{Landed: previous.Range, Detail: support.Steps})
 	b.countCalls(now, b.cover.people)
 	b.countCalls(previous, earlier)
 	return err
@@ -97,13 +97,13 @@ func (b *paper) homesSection() report.Section {
 		}
 	}
 	row("Hosts who had a guest"+b.unlessExact(" (to the nearest 5)"), b.hosts(now), b.hosts(previous))
-	if s := b.safety; b.exact && s != nil && s.now.HostsWithGuests+s.previous.HostsWithGuests > 0 {
+	if s := b.safety; b.exact && s.now.HostsWithGuests+s.previous.HostsWithGuests > 0 {
 		row(approvedLabel, approvals(s.now).Cell(), approvals(s.previous).Cell())
 	}
 	if now.calls.due+previous.calls.due > 0 {
 		row(phonedLabel, b.phoned(now), b.phoned(previous))
 	}
-	if s := b.safety; s != nil && s.allowed && !b.periods.hidesAnswers {
+	if s := b.safety; s.allowed && !b.periods.hidesAnswers {
 		row("Guests who said whether they felt safe (to the nearest 5)"+b.only(s.org), b.answered(s.now), b.answered(s.previous))
 	}
 	return report.Section{Heading: "Homes and calls", Table: t}

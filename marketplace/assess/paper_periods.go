@@ -129,7 +129,7 @@ func (p *Progress) monthsSinceStart(ctx context.Context, end marketplace.Date) (
 
 // monthsSinceFirstLanding returns how many months before end it takes to cover everyone who came.
 func (p *Progress) monthsSinceFirstLanding(ctx context.Context, end marketplace.Date) (months int, _ error) {
-	people, err := p.arrived(ctx, support.Filter{Landed: marketplace.Range{From: marketplace.MinDate, To: end}})
+	people, err := p.src.Arrived(ctx, support.Filter{Landed: marketplace.Range{From: marketplace.MinDate, To: end}})
 	if err != nil {
 		return 0, err
 	}
@@ -180,7 +180,7 @@ func (p *Progress) readNights(ctx context.Context, days marketplace.Range, since
 	if total.Nights == report.Suppressed() || out.isTotalAlone() {
 		out.guests = report.Suppressed()
 	}
-	out.caveats, err = report.ReadCaveats(ctx, p.src, filter)
+	out.caveats, err = p.src.Caveats(ctx, filter)
 	out.caveats.Unrecorded.Nights = p.roundNights(out.caveats.Unrecorded.Nights)
 	return out, err
 }
@@ -386,7 +386,7 @@ func (b *paper) hasPrevious() bool {
 	if !b.printed || shown || why == tooFewPeople || previous.calls.due > 0 {
 		return true
 	}
-	return b.safety != nil && b.safety.previous.Opened+b.safety.previous.Closed+b.safety.previous.Guests > 0
+	return b.safety.previous.Opened+b.safety.previous.Closed+b.safety.previous.Guests > 0
 }
 
 // dropEmptyPrevious removes some columns, given in order, unless the paper has a previous period.

@@ -20,8 +20,7 @@ func (p *Progress) PrintedPaper(ctx context.Context, wanted PaperPeriod) (report
 	}
 	nights := b.nightsTopic(nil)
 	nights.notes = append(nights.notes, b.unlessExact(starNote), b.homesNote())
-	topics := slices.Concat([]topic{nights}, b.safetyTopics(),
-		[]topic{b.helpTopic(), b.supportTopic(), b.workforceTopic(), b.assessmentTopic(), b.planTopic()})
+	topics := []topic{nights, b.safetyTopic(), b.helpTopic(), b.supportTopic(), b.workforceTopic(), b.assessmentTopic(), b.planTopic()}
 	risks := b.risks()
 	front := slices.Concat([]report.Section{b.results(), asksSection(risks), b.risksSection(risks)},
 		b.keyFigures(), b.trendSections(b.chart), leftOutSections(topics))

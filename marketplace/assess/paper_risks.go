@@ -49,9 +49,6 @@ func (b *paper) arrivals() int { return len(b.cover.people) }
 
 // safetyRisk says nothing of a few guests who felt unsafe if that share is a star, because it would show what the star hides.
 func (b *paper) safetyRisk() risk {
-	if b.safety == nil {
-		return risk{}
-	}
 	f, r := b.safety.now, risk{topic: "Guest safety" + b.only(b.safety.org), major: true}
 	const followedUp = "every incident has been followed up"
 	if f.StillOpen > 0 {
@@ -89,7 +86,7 @@ func hidesUnsafe(f safety.Figures) bool {
 
 // answersRisk stops silence being read as everyone feeling safe.
 func (b *paper) answersRisk() risk {
-	if b.safety == nil || !b.safety.allowed {
+	if !b.safety.allowed {
 		return risk{}
 	}
 	f := b.safety.now

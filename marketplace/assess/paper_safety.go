@@ -25,23 +25,19 @@ type guestSafety struct {
 	now, previous safety.Figures
 }
 
-func (p *Progress) readSafety(ctx context.Context, c periods) (s *guestSafety, err error) {
-	src, ok := p.src.(safety.Source)
-	if !ok {
-		return nil, nil
-	}
-	s = &guestSafety{allowed: true}
+func (p *Progress) readSafety(ctx context.Context, c periods) (s guestSafety, err error) {
+	s = guestSafety{allowed: true}
 	switch {
 	case p.me.Roles.Has(marketplace.RoleCoordinator):
 	case p.me.Roles.Has(marketplace.RoleLead):
 		s.org = p.System.OrgOn(p.me.Org, p.Today)
 	default:
-		return &guestSafety{}, nil
+		return guestSafety{}, nil
 	}
-	if s.now, err = safety.Read(ctx, src, safety.FiguresOf, safety.Period{Org: s.org, Days: c.now.Range}); err != nil {
-		return nil, err
+	if s.now, err = safety.Read(ctx, p.src, safety.FiguresOf, safety.Period{Org: s.org, Days: c.now.Range}); err != nil {
+		return s, err
 	}
-	s.previous, err = safety.Read(ctx, src, safety.FiguresOf, safety.Period{Org: s.org, Days: c.previous.Range})
+	s.previous, err = safety.Read(ctx, p.src, safety.FiguresOf, safety.Period{Org: s.org, Days: c.previous.Range})
 	if c.hidesAnswers {
 		s.now, s.previous = withoutAnswers(s.now), withoutAnswers(s.previous)
 	}
@@ -53,15 +49,12 @@ func withoutAnswers(f safety.Figures) safety.Figures {
 	return f
 }
 
-// safetyTopics returns the topic, unless the source has no safety records.
-func (b *paper) safetyTopics() []topic {
+func (b *paper) safetyTopic() topic {
 	s, t := b.safety, topic{name: "guest safety"}
 	recorded := func(f safety.Figures) bool {
 		return f.ApprovedHosts > 0 || hasSafetyRecords(f)
 	}
 	switch {
-	case s == nil:
-		return nil
 	case !s.allowed:
 		t.why = notAllowed
 	case recorded(s.now) || recorded(s.previous):
@@ -83,7 +76,7 @@ func (b *paper) safetyTopics() []topic {
 	case s.org != "":
 		t.name += " at " + b.Name(s.org)
 	}
-	return []topic{t}
+	return t
 }
 
 func hasSafetyRecords(f safety.Figures) bool {

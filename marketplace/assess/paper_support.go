@@ -109,7 +109,7 @@ func (b *paper) hiddenRisk() risk {
 	if len(b.unclearOrgs()) > 0 {
 		r.assured = append(r.assured, "support is given where its figures are hidden")
 	}
-	if s := b.safety; s != nil && isSmall(s.now.Stayed) && !b.exact {
+	if s := b.safety; isSmall(s.now.Stayed) && !b.exact {
 		r.add("There were too few guests"+b.only(s.org)+" to say whether every host was approved.", hostsChecked)
 	}
 	if b.exact && isPositive(b.periods.now.ledger.NightsIn(marketplace.SupplyNotRecorded)) {

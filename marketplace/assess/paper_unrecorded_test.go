@@ -25,10 +25,6 @@ func (s *partlyRecorded) Caveats(ctx context.Context, f marketplace.NightsFilter
 	return report.Caveats{Unrecorded: rows[0]}, err
 }
 
-func (*partlyRecorded) BookedUnchecked(context.Context, marketplace.Range) (bool, error) {
-	return false, nil
-}
-
 func TestUnrecordedNightsAreDrawnUnlessThatRevealsAFewGuests(t *testing.T) {
 	for guests, want := range map[int][]int{8: {80, 90}, 2: {0, 0}} {
 		s := &partlyRecorded{}

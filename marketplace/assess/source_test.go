@@ -8,6 +8,8 @@ import (
 	"testing"
 	"time"
 
+	"settle.example/settle/internal/feature/shortage"
+	"settle.example/settle/internal/feature/support"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/helpcount"
@@ -27,7 +29,9 @@ type guest struct {
 	pickup marketplace.PlannedStep
 }
 
+// source is read by a member with no role, so nothing asks it for costs or safety records.
 type source struct {
+	Source
 	guests []guest
 	offers []marketplace.OfferRow
 	facts  marketplace.ProgressFacts
@@ -101,11 +105,23 @@ func (s *source) landed(from, to marketplace.Date) []guest {
 	return slices.DeleteFunc(slices.Clone(s.guests), func(g guest) bool { return g.lands < from || g.lands >= to })
 }
 
-func (s *source) EachJourney(_ context.Context, r marketplace.Range, visit func(*marketplace.Journey)) error {
-	for _, g := range s.landed(r.From, r.To) {
-		visit(&marketplace.Journey{Org: g.org, StayEnds: g.lands, Steps: []marketplace.PlannedStep{g.pickup}})
+func (s *source) Arrived(_ context.Context, f support.Filter) (all support.People, _ error) {
+	for _, g := range s.landed(f.Landed.From, f.Landed.To) {
+		person := support.Of(&marketplace.Journey{StayEnds: g.lands, Steps: []marketplace.PlannedStep{g.pickup}}, today)
+		person.Org, person.Landed = g.org, g.lands
+		all = append(all, &person)
 	}
-	return nil
+	return all, nil
+}
+
+func (*source) SilentTrusts(context.Context) (map[string]marketplace.Date, error) { return nil, nil }
+func (*source) BedShortages(context.Context) (shortage.Outlook, error) {
+	return shortage.Outlook{}, nil
+}
+func (*source) BookedUnchecked(context.Context, marketplace.Range) (bool, error) { return false, nil }
+
+func (*source) Caveats(context.Context, marketplace.NightsFilter) (report.Caveats, error) {
+	return report.Caveats{}, nil
 }
 
 func (s *source) HelpPairings(context.Context, bool) (all []helpcount.Pairing, _ error) {

@@ -86,10 +86,8 @@ func (p *Plan) leavesOutLater() bool {
 	return false
 }
 
-// Improve is a short Solve without a bound, for a plan that was good before a change.
-func (p *Plan) Improve() { p.ImproveContext(context.Background()) }
-
-// ImproveContext is like Improve, but keeps the best so far when ctx ends.
+// ImproveContext is a short Solve without a bound, for a plan that was good before a change.
+// It keeps the best so far when ctx ends.
 func (p *Plan) ImproveContext(ctx context.Context) {
 	p.ConvergeContext(ctx)
 	p.shake(ctx, rand.New(rand.NewPCG(1, 1)), warm)

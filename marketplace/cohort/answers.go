@@ -3,7 +3,6 @@ package cohort
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
@@ -17,53 +16,6 @@ func Confirmations(calls []marketplace.CallRow) (all []marketplace.Command) {
 		}
 	}
 	return all
-}
-
-// ConfirmWarning says what the rooms of [Confirmations] lack, including approval, and how many are probably tenancies.
-// It ends with what to ask the hosts, and may be empty.
-//
-// Deprecated: Settle no longer uses it, so it does not get new warnings.
-func ConfirmWarning(calls []marketplace.CallRow) string {
-	var noAddress, noSafetyDates, unapproved, tenancies int
-	var questions []string
-	for _, c := range calls {
-		if c.State != marketplace.CallAccepted || c.Check != "" {
-			continue
-		}
-		if c.Lacks.Address {
-			noAddress++
-		}
-		if c.Lacks.SafetyDates {
-			noSafetyDates++
-		}
-		if c.Clearance.Unapproved != "" {
-			unapproved++
-		}
-		if c.Tenancy {
-			tenancies++
-		}
-		if c.Question != "" {
-			questions = append(questions, c.Name+" has needs that the listing does not cover. "+c.Question)
-		}
-	}
-	warning := ""
-	if noAddress > 0 {
-		warning += plural.Count(noAddress, "room has", "rooms have") + " no address. "
-	}
-	if noSafetyDates > 0 {
-		warning += plural.Count(noSafetyDates, "room has", "rooms have") + " no safety check dates. "
-	}
-	if warning != "" {
-		warning += "You will see a reminder on the Home page until the missing details have been entered. "
-	}
-	if unapproved > 0 {
-		warning += plural.Count(unapproved, "room has a host who is", "rooms have hosts who are") + " not approved. "
-	}
-	if tenancies > 0 {
-		warning += plural.Count(tenancies, "booking is probably an assured tenancy", "bookings are probably assured tenancies") +
-			". A tenancy has no fixed end date and needs a written statement of its terms. Get advice before you confirm. "
-	}
-	return strings.TrimSpace(warning + strings.Join(questions, " "))
 }
 
 // Stops ends every call that has no yes.

@@ -348,15 +348,6 @@ func (c *Choice) partiesOf(people []*Person) (all []party) {
 	return all
 }
 
-// Workplace is [WorkplaceIn] for the built-in reference data.
-func Workplace(site, org string) (assets.Place, error) {
-	ref, err := assets.Builtin()
-	if err != nil {
-		return assets.Place{}, err
-	}
-	return WorkplaceIn(ref, site, org), nil
-}
-
 // WorkplaceIn returns an arrival's workplace or, if none is recorded, their employer's main site. It returns zero for a
 // workplace that this computer does not know yet, since the main site may be far from it.
 func WorkplaceIn(ref *assets.Reference, site, org string) assets.Place {

@@ -18,7 +18,7 @@ func TestHistory(t *testing.T) {
 		for _, b := range w.Room(id).Bookings {
 			bookings[b.StateAt(w.Instant())]++
 		}
-		for _, s := range marketplace.StaysOf(w.System(), w.Room(id), w.Today()) {
+		for _, s := range markettest.StaysOf(w.System(), w.Room(id), w.Today()) {
 			nights += max(0, s.Paid.Nights())
 		}
 	}

@@ -204,7 +204,7 @@ func (y *year) checkNights() {
 		byID[n.id] = n
 	}
 	for _, id := range y.RoomIDs() {
-		for _, s := range marketplace.StaysOf(y.System(), y.Room(id), y.Today()) {
+		for _, s := range StaysOf(y.System(), y.Room(id), y.Today()) {
 			for _, person := range s.Persons {
 				n := byID[person]
 				if y.unwritten(n) || n.sharesWith != nil {

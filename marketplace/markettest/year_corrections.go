@@ -119,8 +119,9 @@ func (y *year) export(c *colleague, org string, day marketplace.Date) {
 		y.converge()
 	}
 	books, online := y.booksOf(c, org), c.d.alone == nil
+	_, changes := books.Review()
 	if month := y.misstated(org, day, false); online && !month.IsZero() && len(books.Hidden) == 0 &&
-		!slices.ContainsFunc(books.Changes(), func(c payment.Change) bool { return c.Month == month }) {
+		!slices.ContainsFunc(changes, func(c payment.Change) bool { return c.Month == month }) {
 		y.breaks("money", "%s’s month from %s has changed since it was exported, and nobody is told", org, month.Long())
 	}
 	list := books.List(day)
@@ -159,7 +160,7 @@ func (y *year) rentMonth(c *colleague, org string, day marketplace.Date) *paymen
 // markPaid must leave nothing waiting for finance, and change no list.
 func (y *year) markPaid(c *colleague, org string, day marketplace.Date) {
 	before := y.rentMonth(c, org, day)
-	if before == nil || !y.try(c, before.MarkPaidWithEarlier(y.Today())) {
+	if before == nil || !y.try(c, before.MarkPaidExcept(y.Today(), before.EarlierUnpaid())) {
 		return
 	}
 	y.count("months marked as paid")
@@ -274,7 +275,7 @@ func (r *replica) statementsOf(org string, kinds ...string) (all []*marketplace.
 func (r *replica) ledger(today marketplace.Date) (all []marketplace.Stay) {
 	for _, id := range r.births(marketplace.AggregateRoom) {
 		if room := r.rooms[id]; room != nil {
-			all = append(all, marketplace.StaysOf(r.sys, room, today)...)
+			all = append(all, StaysOf(r.sys, room, today)...)
 		}
 	}
 	return all

@@ -45,7 +45,7 @@ func TestARequestGivesOneWayToAnswer(t *testing.T) {
 	n := newNode(t)
 	_, a := n.host("Sam")
 	email := n.emails(asked, []notice.Agreement{a})[0]
-	text, page := email.WithLinks("team@example.org")
+	text, page := email.Parts("team@example.org")
 	expect.Contains(t, email.Body, "Please reply")
 	expect.Lacks(t, text+page, "Please reply")
 	expect.Equal(t, strings.Count(text, "send the email that opens"), 1)

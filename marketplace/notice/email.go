@@ -11,7 +11,7 @@ import (
 	"settle.example/settle/marketplace/internal/layout"
 )
 
-// Email is one message to one person. Body is plain text, without the links that [Email.WithLinks] adds.
+// Email is one message to one person. Body is plain text, without the links that [Email.Parts] adds.
 type Email struct {
 	To, Subject, Body string
 	ID                string // the same whenever the same notices are sent again

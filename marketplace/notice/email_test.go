@@ -113,7 +113,7 @@ func TestAnEmailHasTheTermsAndNothingThatIsEncrypted(t *testing.T) {
 	host.Do(m.SetContact{Phone: new("07700 900321")})
 	a.Guest, a.Needs, a.Pays = "Adaeze Nwosu", m.NeedStepFree, "The trust pays."
 	email := n.emails(asked, []notice.Agreement{a})[0]
-	text, page := email.WithLinks("team@example.org")
+	text, page := email.Parts("team@example.org")
 	for _, want := range []string{"Sam", "Loft", "7 July 2027", "4 August 2027", "£95 a week", "The trust pays.", "Maya Okafor", "mailto:team@example.org"} {
 		expect.Contains(t, text, want)
 		expect.Contains(t, page, want)
@@ -125,7 +125,7 @@ func TestAnEmailHasTheTermsAndNothingThatIsEncrypted(t *testing.T) {
 	expect.Lacks(t, email.Subject, "Loft")
 
 	host.Do(m.SetContact{LeadsAnswer: m.SwitchOff})
-	text, _ = n.emails(asked, []notice.Agreement{a})[0].WithLinks("team@example.org")
+	text, _ = n.emails(asked, []notice.Agreement{a})[0].Parts("team@example.org")
 	expect.Lacks(t, text, "mailto:", "no lead may record this host's answer")
 }
 
@@ -174,7 +174,7 @@ func TestAnOutingIsOneQuestionWithEveryKey(t *testing.T) {
 		keys = append(keys, n.emails(asked, []notice.Agreement{a})[0].Record(m.NoticeMailed)...)
 	}
 	email := n.emails(asked, tour)[0]
-	text, _ := email.WithLinks("leads@example.org")
+	text, _ := email.Parts("leads@example.org")
 	expect.Contains(t, text, "Guests: 6")
 	expect.Equal(t, strings.Count(text, "Accept: <"), 1)
 	expect.Equal(t, email.Record(m.NoticeMailed), keys)

@@ -96,14 +96,6 @@ func (e *Email) Parts(replyTo string) (text, page string) {
 	return before + linked.Text() + after, whole.HTML()
 }
 
-// WithLinks is [Email.Parts], except that page is empty if the email asks no question.
-func (e *Email) WithLinks(replyTo string) (text, page string) {
-	if !slices.ContainsFunc(e.content.sections, section.hasButtons) {
-		return e.Body, ""
-	}
-	return e.Parts(replyTo)
-}
-
 // write sets the body from the content.
 func (e *Email) write(isPractice bool) {
 	e.Subject, e.content.above = practice(isPractice, e.Subject, e.content.above)

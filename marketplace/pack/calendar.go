@@ -4,7 +4,6 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"io"
-	"strings"
 
 	"settle.example/settle/internal/ical"
 )
@@ -51,9 +50,3 @@ func (p *Pack) WriteCalendar(w io.Writer) error {
 }
 
 const productID = "PRODID:-//Settle//Arrival pack//EN"
-
-// IsCalendar reports whether a file is the calendar of a pack.
-func IsCalendar(r io.Reader) bool {
-	head, err := io.ReadAll(io.LimitReader(r, 256))
-	return err == nil && strings.Contains(string(head), productID)
-}

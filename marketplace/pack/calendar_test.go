@@ -90,7 +90,7 @@ func TestErrandsAvoidHolidays(t *testing.T) {
 	}
 	w.plan("bank", m.NewDate(2028, 1, 3))
 	expect.Equal(t, w.event("bank account").start, "20280104")
-	expect.Contains(t, strings.Join(w.pack().Lacks(), "\n"), "planned for 3 January 2028, which is a bank holiday")
+	expect.Contains(t, missing(w.pack()), "planned for 3 January 2028, which is a bank holiday")
 }
 
 func TestNoonIsShownOnlyOnceItIsConfirmed(t *testing.T) {

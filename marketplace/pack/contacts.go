@@ -14,12 +14,8 @@ import (
 const pageContacts = "Useful contacts and events"
 
 // readContacts chooses only by profession, so that a pack reveals nothing about its reader's faith or health.
-func (p *Pack) readContacts(ctx context.Context, from any) error {
-	source, ok := from.(directory.Source)
-	if !ok {
-		return nil
-	}
-	d, err := source.Directory(ctx, p.Arrival.Org)
+func (p *Pack) readContacts(ctx context.Context, from directory.Source) error {
+	d, err := from.Directory(ctx, p.Arrival.Org)
 	if err == nil {
 		p.contacts = d.Find(directory.Filter{From: max(p.Journey.Today, p.Arrival.At.Date()), Group: p.Arrival.Group})
 		p.directory = d

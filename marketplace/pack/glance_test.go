@@ -65,7 +65,7 @@ func TestNoPickupIsMissedOnceTheGuestHasMovedIn(t *testing.T) {
 	w := newWorld(t, lands)
 	_, booking := w.confirmedBed(lands.Date())
 	w.now = landing(1, 14, 15).Time()
-	expect.Contains(t, strings.Join(w.pack().Lacks(), " "), "Nobody has agreed to meet them")
+	expect.Contains(t, missing(w.pack()), "Nobody has agreed to meet them")
 	w.do(m.MarkArrived{Booking: booking, On: lands.Date()})
-	expect.Lacks(t, strings.Join(w.pack().Lacks(), " "), "Nobody has agreed to meet them")
+	expect.Lacks(t, missing(w.pack()), "Nobody has agreed to meet them")
 }

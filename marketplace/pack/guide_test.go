@@ -116,7 +116,7 @@ func TestAMessageFromAnotherAddressIsForTheLeadToDecide(t *testing.T) {
 func TestTheGuestAnswersAboutARoom(t *testing.T) {
 	w := newGuide(t)
 	_, booking := w.confirmedBed(landing(1, 12, 9).Date())
-	doc, err := pack.RoomPage(t.Context(), w.store, booking, "", now)
+	doc, err := pack.RoomPageFor(t.Context(), w.store, booking, m.ID{}, "", now)
 	expect.NoError(t, err)
 	var page strings.Builder
 	expect.NoError(t, report.WriteHTML(&page, doc))

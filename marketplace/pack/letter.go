@@ -18,15 +18,9 @@ const (
 	signature  = "Signed: " + blank + "  Date: ______________"
 )
 
-// LetterSource is what a letter is read from.
-type LetterSource interface {
-	Source
-	safety.Source
-}
-
 // Letter returns a letter to a letting agent or a bank, for the user to sign. It gives only the latest stay, so that a
 // host who writes the reference never learns another address.
-func Letter(ctx context.Context, from LetterSource, arrival marketplace.ID, now time.Time) (report.Report, error) {
+func Letter(ctx context.Context, from Source, arrival marketplace.ID, now time.Time) (report.Report, error) {
 	p, err := readPlans(ctx, from, arrival, now)
 	switch {
 	case err != nil:
@@ -53,7 +47,7 @@ func Letter(ctx context.Context, from LetterSource, arrival marketplace.ID, now 
 }
 
 // LetterWarning tells the signer if [Letter] leaves out where the guest has stayed. It does not say which reason applies.
-func LetterWarning(ctx context.Context, from LetterSource, arrival marketplace.ID, now time.Time) (string, error) {
+func LetterWarning(ctx context.Context, from Source, arrival marketplace.ID, now time.Time) (string, error) {
 	p, err := readPlans(ctx, from, arrival, now)
 	if err != nil || !slices.ContainsFunc(p.Arrival.Bookings, func(b marketplace.BookingRow) bool { return !b.ArrivedOn.IsZero() }) {
 		return "", err
@@ -65,7 +59,7 @@ func LetterWarning(ctx context.Context, from LetterSource, arrival marketplace.I
 }
 
 // stayForLetter returns nil if the guest has not moved in anywhere, or if nobody should be sent to their last host.
-func (p *Pack) stayForLetter(ctx context.Context, from LetterSource) (*stay, error) {
+func (p *Pack) stayForLetter(ctx context.Context, from Source) (*stay, error) {
 	var last marketplace.BookingRow
 	for _, b := range p.Arrival.Bookings {
 		if b.ArrivedOn > last.ArrivedOn || b.ArrivedOn == last.ArrivedOn && b.State == marketplace.StateArrived {

@@ -34,14 +34,6 @@ func (p *Pack) gaps() []Missing {
 	return slices.Concat(p.missingTravel(), p.missingBeds(), p.plansInDoubt(), p.missingPeople(), p.missingWork(), p.missingOutOfHours())
 }
 
-// Lacks returns the sentences of [Pack.Missing].
-func (p *Pack) Lacks() (all []string) {
-	for _, m := range p.Missing() {
-		all = append(all, m.Text)
-	}
-	return all
-}
-
 // OnlyInPDF reports whether a web page would not have the problem.
 func (m Missing) OnlyInPDF() bool {
 	return m.Code == "name" || m.Code == "symbols" || m.Code == "directory_text"

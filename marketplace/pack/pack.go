@@ -15,6 +15,7 @@ import (
 	"settle.example/settle/marketplace/directory"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/report"
+	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -23,6 +24,10 @@ const SettingPhone = marketplace.SettingLeadPhone
 
 // Source is the queries that a pack is read from.
 type Source interface {
+	directory.Source
+	payment.Source
+	safety.Source
+	marketplace.ReferenceSource
 	Me(ctx context.Context) (marketplace.Me, error)
 	ArrivalDetail(ctx context.Context, id marketplace.ID) (marketplace.ArrivalDetail, error)
 	Journey(ctx context.Context, id marketplace.ID) (marketplace.Journey, error)
@@ -30,6 +35,8 @@ type Source interface {
 	BookingDetail(ctx context.Context, id marketplace.ID) (marketplace.BookingDetail, error)
 	RoomDetail(ctx context.Context, id marketplace.ID) (marketplace.RoomDetail, error)
 	Offers(ctx context.Context, f marketplace.OfferFilter) ([]marketplace.OfferRow, error)
+	Contact(ctx context.Context, person marketplace.ID) (marketplace.ContactDetails, error)
+	Photo(ctx context.Context, id marketplace.BlobID) ([]byte, error)
 }
 
 // Pack is one newcomer's pack at one moment.
@@ -50,7 +57,7 @@ type Pack struct {
 	worship   []marketplace.OfferRow
 	me        marketplace.Me
 	ref       *assets.Reference
-	directory *directory.Directory // nil if the source has none
+	directory *directory.Directory // nil until the contacts have been read
 	made      time.Time
 
 	stopped      []marketplace.ID // people
@@ -63,7 +70,7 @@ type Pack struct {
 	leadPhoneSince marketplace.Clock
 
 	contacts []directory.Item
-	photos   photoSource // may be nil
+	source   Source // for photos, which are only read when they are shown
 
 	forEveryone bool // it is a [SupportPage], so there is no arrival
 }
@@ -110,14 +117,8 @@ func readWithoutPhotos(ctx context.Context, from Source, arrival marketplace.ID,
 
 // readPlans reads the part of a pack that is about its person.
 func readPlans(ctx context.Context, from Source, arrival marketplace.ID, now time.Time) (_ *Pack, err error) {
-	p := &Pack{made: now.In(marketplace.London)}
-	p.photos, _ = from.(photoSource)
-	if local, ok := from.(marketplace.ReferenceSource); ok {
-		p.ref, err = local.Reference(ctx)
-	} else {
-		p.ref, err = assets.Builtin()
-	}
-	if err != nil {
+	p := &Pack{made: now.In(marketplace.London), source: from}
+	if p.ref, err = from.Reference(ctx); err != nil {
 		return nil, err
 	}
 	if p.me, err = from.Me(ctx); err != nil {
@@ -187,11 +188,7 @@ func readStay(ctx context.Context, from Source, b marketplace.BookingRow, guest 
 		s.Dates.To, s.Fold.Dates.To = move, move
 		s.Total = s.Fold.Total()
 	}
-	if source, ok := from.(payment.Source); ok {
-		s.pay, err = payment.Read(ctx, source, &s.BookingDetail)
-	} else {
-		s.pay = payment.Of(marketplace.PaymentFacts{}, &s.BookingDetail, nil)
-	}
+	s.pay, err = payment.Read(ctx, from, &s.BookingDetail)
 	s.pay = s.pay.For(guest)
 	s.Dates = s.WholeStay()
 	return s, err
@@ -366,13 +363,10 @@ func (p *Pack) elsewhere() (all []marketplace.Arrangement) {
 // readLeadPhone reads the lead's own number, for an arrival who has not been given another.
 func (p *Pack) readLeadPhone(ctx context.Context, from Source) error {
 	lead := p.Journey.Team[marketplace.TeamLead]
-	src, ok := from.(interface {
-		Contact(ctx context.Context, person marketplace.ID) (marketplace.ContactDetails, error)
-	})
-	if !ok || lead.Person.IsZero() || lead.Contact != "" || lead.Gone {
+	if lead.Person.IsZero() || lead.Contact != "" || lead.Gone {
 		return nil
 	}
-	contact, err := src.Contact(ctx, lead.Person)
+	contact, err := from.Contact(ctx, lead.Person)
 	if code := marketplace.CodeOf(err); code == marketplace.NotAllowed || code == marketplace.NotFound {
 		return nil
 	}

@@ -14,18 +14,12 @@ import (
 	"settle.example/settle/marketplace/report"
 )
 
-type photoSource interface {
-	Photo(ctx context.Context, id marketplace.BlobID) ([]byte, error)
-}
-
-var _ photoSource = marketplace.Queries(nil)
-
 // withPhotos returns a copy with the first photo of each room. A photo that has not reached this computer is left out.
 func (p *Pack) withPhotos(ctx context.Context) (*Pack, error) {
 	with := *p
 	with.stays = slices.Clone(p.stays)
 	for i, s := range p.stays {
-		if p.photos == nil || len(s.room.Photos) == 0 {
+		if len(s.room.Photos) == 0 {
 			continue
 		}
 		picture, err := p.photo(ctx, &s, 0)
@@ -39,7 +33,7 @@ func (p *Pack) withPhotos(ctx context.Context) (*Pack, error) {
 
 // photo returns nil if it has not reached this computer.
 func (p *Pack) photo(ctx context.Context, s *stay, number int) (*report.Picture, error) {
-	data, err := p.photos.Photo(ctx, s.room.Photos[number].Blob)
+	data, err := p.source.Photo(ctx, s.room.Photos[number].Blob)
 	switch {
 	case err == nil:
 		return &report.Picture{JPEG: data, Description: "A photo from the listing for “" + s.RoomTitle + "”"}, nil

@@ -15,7 +15,7 @@ import (
 )
 
 func (w *world) roomPage(booking m.ID) (string, error) {
-	page, err := pack.RoomPage(w.t.Context(), w.store, booking, "", now)
+	page, err := pack.RoomPageFor(w.t.Context(), w.store, booking, m.ID{}, "", now)
 	return fmt.Sprint(page.Sections), err
 }
 
@@ -95,7 +95,7 @@ func TestOnlyLeadsCreatePacksAndRoomPages(t *testing.T) {
 	_, booking := w.confirmedBed(landing(1, 14, 9).Date())
 	_, err := pack.Read(t.Context(), pastoral{w.store}, w.arrival, now)
 	expect.Equal(t, m.CodeOf(err), m.NotAllowed)
-	_, err = pack.RoomPage(t.Context(), pastoral{w.store}, booking, "", now)
+	_, err = pack.RoomPageFor(t.Context(), pastoral{w.store}, booking, m.ID{}, "", now)
 	expect.Equal(t, m.CodeOf(err), m.NotAllowed)
 	cohort, err := pack.ReadCohort(t.Context(), pastoral{w.store}, []m.ID{w.arrival}, pack.Choices{}, now)
 	expect.NoError(t, err)

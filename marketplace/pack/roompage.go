@@ -14,25 +14,11 @@ import (
 	"settle.example/settle/marketplace/report"
 )
 
-// RoomPageSource is the queries that [RoomPage] reads from.
-type RoomPageSource interface {
-	Source
-	payment.Source
-	marketplace.ReferenceSource
-	Photo(ctx context.Context, id marketplace.BlobID) ([]byte, error)
-}
-
-// RoomPage returns the page that shows a guest a booking's room, for [report.WriteHTML]. It does not say where the home
-// is or how to reach the host. Only the guest's leads and coordinators may ask. phone is as in [Pack], and may be empty.
-func RoomPage(
-	ctx context.Context, from RoomPageSource, booking marketplace.ID, phone string, now time.Time,
-) (report.Report, error) {
-	return RoomPageFor(ctx, from, booking, marketplace.ID{}, phone, now)
-}
-
-// RoomPageFor is [RoomPage] for one guest of a shared booking. Zero means the first.
+// RoomPageFor returns the page that shows a guest a booking's room, for [report.WriteHTML]. A zero guest means the first.
+// It does not say where the home is or how to reach the host. Only the guest's leads and coordinators may ask. phone is as
+// in [Pack], and may be empty.
 func RoomPageFor(
-	ctx context.Context, from RoomPageSource, booking, guest marketplace.ID, phone string, now time.Time,
+	ctx context.Context, from Source, booking, guest marketplace.ID, phone string, now time.Time,
 ) (report.Report, error) {
 	p, err := readForRoomPage(ctx, from, booking, guest, now)
 	if err != nil {
@@ -62,7 +48,7 @@ func RoomPageFor(
 	return d.handout("A room for you", "You can say no."), nil
 }
 
-// DescriptionWarning asks a lead to read a room's description before [RoomPage] is sent. Early versions imported private
+// DescriptionWarning asks a lead to read a room's description before [RoomPageFor] is sent. Early versions imported private
 // notes as descriptions. It is empty unless the room was imported and has one.
 func DescriptionWarning(room *marketplace.RoomDetail) string {
 	if room.Facts.Import == [16]byte{} || room.Description == "" {
@@ -96,7 +82,7 @@ func (d *document) roomAtAGlance(s *stay) {
 }
 
 // readForRoomPage returns the guest's pack with this booking as its only stay.
-func readForRoomPage(ctx context.Context, from RoomPageSource, booking, guest marketplace.ID, now time.Time) (*Pack, error) {
+func readForRoomPage(ctx context.Context, from Source, booking, guest marketplace.ID, now time.Time) (*Pack, error) {
 	b, err := from.BookingDetail(ctx, booking)
 	if err != nil {
 		return nil, err

@@ -42,7 +42,7 @@ func TestTheRoomPageHasTheDescriptionAndEveryPhotoAndCanBeEmailed(t *testing.T) 
 	}
 	expect.AtLeast(t, stored, limit)
 
-	doc, err := pack.RoomPage(t.Context(), w.store, booking, "", now)
+	doc, err := pack.RoomPageFor(t.Context(), w.store, booking, m.ID{}, "", now)
 	expect.NoError(t, err)
 	var page strings.Builder
 	expect.NoError(t, report.WriteHTML(&page, doc))

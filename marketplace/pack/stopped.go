@@ -11,11 +11,7 @@ import (
 // readStopped finds the people with whom placements are stopped, or whom the guest has reported. A row's clearance covers
 // only what is still to come, while a pack also gives the numbers of past helpers and of the team.
 func (p *Pack) readStopped(ctx context.Context, from Source) error {
-	src, ok := from.(safety.Source)
-	if !ok {
-		return nil
-	}
-	stops, err := safety.ReadAll(ctx, src, safety.Stops)
+	stops, err := safety.ReadAll(ctx, from, safety.Stops)
 	if err != nil {
 		return err
 	}
@@ -24,7 +20,7 @@ func (p *Pack) readStopped(ctx context.Context, from Source) error {
 			p.stopped = append(p.stopped, s.Person)
 		}
 	}
-	avoided, err := safety.ReadAll(ctx, src, safety.AvoidedMembers)
+	avoided, err := safety.ReadAll(ctx, from, safety.AvoidedMembers)
 	p.avoided = avoided[p.Arrival.Arrival]
 	return err
 }

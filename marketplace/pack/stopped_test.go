@@ -84,9 +84,9 @@ func TestAPackSendsNobodyToAStoppedRoomOrPerson(t *testing.T) {
 		expect.Equal(t, slices.Contains(gapsBefore, code), false, code)
 		expect.Equal(t, slices.Contains(w.gaps(), code), true, code)
 	}
-	expect.Contains(t, strings.Join(after.Lacks(), " "), "“Attic” is not available")
-	expect.Contains(t, strings.Join(after.Lacks(), " "), "The driver is not available")
-	_, err := pack.RoomPage(t.Context(), w.store, booking, "", now)
+	expect.Contains(t, missing(after), "“Attic” is not available")
+	expect.Contains(t, missing(after), "The driver is not available")
+	_, err := pack.RoomPageFor(t.Context(), w.store, booking, m.ID{}, "", now)
 	expect.Equal(t, m.CodeOf(err), m.Refused)
 	expect.Equal(t, m.Sentence(err), m.NotAvailable)
 
@@ -99,7 +99,7 @@ func TestAPackSendsNobodyToAStoppedRoomOrPerson(t *testing.T) {
 func TestARoomPageMeasuresFromTheTrustsMainSiteIfNoWorkplaceIsRecorded(t *testing.T) {
 	w := newWorld(t, landing(time.January, 11, 9))
 	_, booking := w.confirmedBed(landing(time.January, 11, 9).Date())
-	page, err := pack.RoomPage(t.Context(), w.store, booking, "", now)
+	page, err := pack.RoomPageFor(t.Context(), w.store, booking, m.ID{}, "", now)
 	expect.NoError(t, err)
 	expect.Contains(t, fmt.Sprint(page.Sections), "miles from Royal Surrey County Hospital in a straight line. Ask your")
 }

@@ -73,3 +73,11 @@ func text(p *pack.Pack) string {
 	}
 	return strings.Join(lines, "\n")
 }
+
+// missing returns what a pack lacks, a line each.
+func missing(p *pack.Pack) (lines string) {
+	for _, item := range p.Missing() {
+		lines += item.Text + "\n"
+	}
+	return lines
+}

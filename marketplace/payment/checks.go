@@ -2,17 +2,11 @@ package payment
 
 import (
 	"cmp"
-	"context"
 	"slices"
 
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
 )
-
-// viewSource is a source that can say who did what. The store is one.
-type viewSource interface {
-	WithView(ctx context.Context, read func(marketplace.View) error) error
-}
 
 // audit is what finance needs to check a list.
 type audit struct {

@@ -30,7 +30,7 @@ func TestALongerStayIsOnlyPaidForOnce(t *testing.T) {
 	o.stay(0, nights(january, 7), 7000)
 	o.export(january)
 	o.stay(0, nights(january, 9), 7000)
-	expect.Contains(t, o.Changes()[0].Detail, "owes £20.00 more")
+	expect.Contains(t, changes(&o.Books)[0].Detail, "owes £20.00 more")
 	month := payment.Month{List: o.List(january)}
 	expect.Contains(t, month.ListNotes()[0], "This list replaces the one from 10 April 2027")
 	expect.Equal(t, month.Balances().Total(), rentpaid.Sums{Owed: 9000, ToPay: 9000})

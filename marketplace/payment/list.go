@@ -178,13 +178,6 @@ type Change struct {
 	Title, Detail string
 }
 
-// Changes returns the exported months that have changed since, or that 2 computers exported differently. Nights that
-// were still to come at an export are no change. A reader with hidden nights gets none, because the totals would reveal them.
-func (b *Books) Changes() []Change {
-	_, changes := b.Review()
-	return changes
-}
-
 func changesIn(lists []*exported, unexported []marketplace.RentRow) (all []Change) {
 	for _, lost := range lists {
 		i := slices.IndexFunc(lists, func(l *exported) bool { return l.counts && l.Month == lost.Month && l.Org == lost.Org })

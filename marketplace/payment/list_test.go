@@ -21,8 +21,7 @@ type office struct {
 }
 
 func newOffice(t *testing.T, terms m.PaymentTerms) *office {
-	// The office keeps its own exports, so the view must not offer any statements.
-	o := &office{view: struct{ m.View }{markettest.NewWorld(t).Founder.View()}, files: map[m.Date]payment.List{}}
+	o := &office{view: markettest.NewWorld(t).Founder.View(), files: map[m.Date]payment.List{}}
 	o.Orgs, o.Today, o.Facts.Org = []string{"RA2"}, march+40, "RA2"
 	o.Facts.Entries = []*m.Entry{{Fact: &m.PaymentDefaultSet{From: january - 100, Terms: terms}}}
 	return o
@@ -38,8 +37,22 @@ func (o *office) stay(n int, nights m.Range, week m.Pence, earlier ...m.EarlierR
 	o.Bookings[n].BookingRow = m.BookingRow{Booking: id, GuestOrg: "RA2", State: m.StateCompleted, Dates: nights}
 }
 
-func (o *office) save(list payment.List, month m.Date) payment.List {
-	drafts, err := list.Decide(o.view)
+// knowing is the view of a computer that has some exports.
+type knowing struct {
+	m.View
+	exports []*m.Entry
+}
+
+func (v knowing) Statements(string) (all []m.Statement, _ error) {
+	for _, e := range v.exports {
+		all = append(all, m.Statement{Entry: e})
+	}
+	return all, nil
+}
+
+// save records a list on a computer that knows some of the exports.
+func (o *office) save(list payment.List, month m.Date, known []*m.Entry) payment.List {
+	drafts, err := list.Decide(knowing{o.view, known})
 	if err != nil {
 		panic(err)
 	}
@@ -51,7 +64,7 @@ func (o *office) save(list payment.List, month m.Date) payment.List {
 	return list
 }
 
-func (o *office) export(month m.Date) payment.List { return o.save(o.List(month), month) }
+func (o *office) export(month m.Date) payment.List { return o.save(o.List(month), month, o.Exports) }
 
 func nights(from m.Date, n int) m.Range { return m.Range{From: from, To: from + m.Date(n)} }
 
@@ -61,14 +74,14 @@ func TestAChangeIsAdjustedOnce(t *testing.T) {
 	expect.Equal(t, o.export(january).Total(), 15400)
 	o.export(january)
 	expect.Len(t, o.Exports, 1, "a copy records nothing")
-	expect.Len(t, o.Changes(), 0)
+	expect.Len(t, changes(&o.Books), 0)
 
 	o.stay(0, nights(january+4, 9), 7700)
 	o.List(february)
-	expect.Contains(t, o.Changes()[0].Detail, "£55.00 less", "looking changes nothing")
+	expect.Contains(t, changes(&o.Books)[0].Detail, "£55.00 less", "looking changes nothing")
 	want := []m.RentRow{{Booking: o.Stays[0].Booking, From: january + 13, Nights: -5, Week: 7700, Owed: -5500, Adjusts: true, Exported: o.Today}}
 	expect.Equal(t, o.export(february).Rows, want)
-	expect.Len(t, o.Changes(), 0)
+	expect.Len(t, changes(&o.Books), 0)
 	expect.Equal(t, o.export(february).Rows, want)
 	expect.Equal(t, o.export(january).Total(), 15400)
 	expect.Len(t, o.export(march).Rows, 0)
@@ -84,7 +97,7 @@ func TestOnlyExportedNightsCanChange(t *testing.T) {
 
 	o.Today = march + 1
 	o.stay(0, nights(january+19, 31), 7000)
-	expect.Len(t, o.Changes(), 0)
+	expect.Len(t, changes(&o.Books), 0)
 	expect.Equal(t, []bool{o.List(february).Rows[1].Adjusts, o.List(march).Rows[0].Adjusts}, []bool{false, true})
 }
 
@@ -92,19 +105,19 @@ func TestTwoComputersExportOneMonth(t *testing.T) {
 	o := newOffice(t, trustPays(0))
 	o.stay(0, nights(january, 14), 7700)
 	first := o.List(january)
-	o.save(first, january)
-	o.save(first, january)
-	expect.Len(t, o.Changes(), 0)
+	o.save(first, january, nil)
+	o.save(first, january, nil)
+	expect.Len(t, changes(&o.Books), 0)
 	expect.Len(t, o.List(february).Rows, 0)
 
 	o.Exports = nil
 	o.stay(0, nights(january, 9), 7700)
 	second := o.List(january)
-	o.save(first, january)
-	o.save(second, january)
-	expect.Contains(t, o.Changes()[0].Detail, "later list (£99.00), not the earlier one (£154.00)")
+	o.save(first, january, nil)
+	o.save(second, january, nil)
+	expect.Contains(t, changes(&o.Books)[0].Detail, "later list (£99.00), not the earlier one (£154.00)")
 	expect.Equal(t, o.export(january).Total(), 9900)
-	expect.Len(t, o.Changes(), 0)
+	expect.Len(t, changes(&o.Books), 0)
 }
 
 func TestALongListCountsOnlyWhenWhole(t *testing.T) {
@@ -116,7 +129,7 @@ func TestALongListCountsOnlyWhenWhole(t *testing.T) {
 	expect.Len(t, o.Exports, 2)
 	expect.Equal(t, o.List(january).New, 0)
 	o.Exports = o.Exports[:1]
-	expect.Len(t, o.Changes(), 0)
+	expect.Len(t, changes(&o.Books), 0)
 }
 
 func TestAMergedTrustAdjustsOnlyWhatWasExported(t *testing.T) {
@@ -137,11 +150,11 @@ func TestAllListsAddUpToWhatIsOwed(t *testing.T) {
 			rent := m.EarlierRent{Until: january + m.Date(number(90)), Week: 9999}
 			o.stay(number(len(o.Stays)), nights(january+m.Date(number(40)), number(45)), m.Pence(8500+number(2)), rent)
 			month := []m.Date{january, february, march}[number(2)]
-			unaware := o.List(month)
+			unaware, known := o.List(month), o.Exports
 			if number(1) == 0 {
 				o.export([]m.Date{january, february, march}[number(2)])
 			}
-			o.save(unaware, month)
+			o.save(unaware, month, known)
 		}
 		for _, month := range []m.Date{january, february} {
 			if _, done := o.files[month]; !done {
@@ -162,4 +175,9 @@ func TestAllListsAddUpToWhatIsOwed(t *testing.T) {
 		}
 		expect.Equal(r, balance, 0)
 	})
+}
+
+func changes(b *payment.Books) []payment.Change {
+	_, all := b.Review()
+	return all
 }

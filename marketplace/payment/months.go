@@ -139,9 +139,6 @@ func (m *Month) OtherMonths() string {
 
 // UncheckedMonths names the past months that may look settled only because an arrival was never recorded. It may be empty.
 func (m *Month) UncheckedMonths() string {
-	if m.books == nil {
-		return ""
-	}
 	firsts := map[marketplace.Date]bool{}
 	for _, b := range m.books.Bookings {
 		if b.State != marketplace.StateConfirmed || m.books.hides(b.Booking) {

@@ -12,6 +12,8 @@ import (
 // MonthSource is the queries that a month's amounts are read from.
 type MonthSource interface {
 	Source
+	BooksSource
+	WithView(ctx context.Context, read func(marketplace.View) error) error
 	Stays(ctx context.Context, f marketplace.NightsFilter) ([]marketplace.Stay, error)
 	BookingDetail(ctx context.Context, id marketplace.ID) (marketplace.BookingDetail, error)
 	RoomDetail(ctx context.Context, id marketplace.ID) (marketplace.RoomDetail, error)
@@ -125,11 +127,9 @@ func ReadMonth(ctx context.Context, from MonthSource, org string, day, today mar
 			"trust owes. Ask one of them.", marketplace.OrgLabel(org))
 	}
 	m := &Month{Org: facts.Org, Trust: facts.OrgName, Days: monthOf(day), names: map[marketplace.ID]names{}}
-	var books *Books
-	if source, ok := from.(BooksSource); ok {
-		if books, err = source.PaymentBooks(ctx, m.Org); err != nil {
-			return nil, err
-		}
+	books, err := from.PaymentBooks(ctx, m.Org)
+	if err != nil {
+		return nil, err
 	}
 	bookings, slept, err := m.readBookings(ctx, from, books)
 	if err != nil {
@@ -167,11 +167,8 @@ func (m *Month) addAll(stays []monthStay, today marketplace.Date) {
 	slices.SortStableFunc(m.Hosts, func(a, b Host) int { return cmp.Compare(a.Name, b.Name) })
 }
 
-// readList compares the month with what has been exported, if the source knows that.
+// readList compares the month with what has been exported.
 func (m *Month) readList(ctx context.Context, from MonthSource, books *Books) error {
-	if books == nil {
-		return nil
-	}
 	m.compareWith(books)
 	if err := m.readNames(ctx, from, m.List.Rows); err != nil {
 		return err
@@ -179,10 +176,7 @@ func (m *Month) readList(ctx context.Context, from MonthSource, books *Books) er
 	if err := m.readAdditions(ctx, from); err != nil {
 		return err
 	}
-	if source, ok := from.(viewSource); ok {
-		return source.WithView(ctx, m.readAudit)
-	}
-	return nil
+	return from.WithView(ctx, m.readAudit)
 }
 
 // compareWith sets everything that comes from the books.
@@ -224,7 +218,7 @@ func (m *Month) readBookings(
 	ctx context.Context, from MonthSource, books *Books,
 ) (all []marketplace.ID, slept map[marketplace.ID][]marketplace.Stay, _ error) {
 	only := "" // a trust with no predecessor need not decrypt the names of other trusts' guests
-	if books != nil && len(books.Orgs) == 1 {
+	if len(books.Orgs) == 1 {
 		only = m.Org
 	}
 	stays, err := from.Stays(ctx, marketplace.NightsFilter{WithMonth: m.Days.From, GuestOrg: only})
@@ -239,7 +233,7 @@ func (m *Month) readBookings(
 		return nil, nil, err
 	}
 	for _, b := range unchecked {
-		if books == nil || books.Hidden[b.Booking].IsZero() { // otherwise its arrival has been recorded since
+		if books.Hidden[b.Booking].IsZero() { // otherwise its arrival has been recorded since
 			stays = append(stays, marketplace.Stay{Booking: b.Booking, GuestOrg: b.GuestOrg})
 		}
 	}
@@ -290,7 +284,6 @@ func (m *Month) add(stay Stay, b *marketplace.BookingDetail, room *marketplace.R
 		sum := total(rows)
 		sum.Nights = roomNights(rows)
 		line.add(sum)
-		m.List.Rows = append(m.List.Rows, rows...)
 	}
 	if b.State.In(marketplace.StateConfirmed, marketplace.StateArrived) {
 		booked := marketplace.Range{From: max(b.Dates.From, stay.nights.From), To: b.Dates.To}

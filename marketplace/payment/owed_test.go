@@ -3,12 +3,14 @@ package payment_test
 import (
 	"context"
 	"encoding/csv"
+	"errors"
 	"slices"
 	"strings"
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -63,9 +65,54 @@ func (l *ledger) RoomDetail(_ context.Context, id m.ID) (m.RoomDetail, error) {
 	return m.RoomDetail{Room: m.Room{ID: id, Facts: m.RoomFacts{Supply: m.SupplyHome, Host: id}}, HostName: "Sam Reed"}, nil
 }
 
-func readMonth(t *testing.T, from payment.MonthSource, day m.Date) *payment.Month {
+// monthRows is a [ledger], or one whose rooms or guests differ.
+type monthRows interface {
+	rows
+	Stays(context.Context, m.NightsFilter) ([]m.Stay, error)
+	RoomDetail(context.Context, m.ID) (m.RoomDetail, error)
+}
+
+// withBooks adds the books and the view that a month is also read from.
+type withBooks struct {
+	monthRows
+	stubs
+	books *payment.Books
+	view  m.View
+}
+
+func (s withBooks) PaymentBooks(context.Context, string) (*payment.Books, error) { return s.books, nil }
+func (s withBooks) WithView(_ context.Context, read func(m.View) error) error    { return read(s.view) }
+
+// booksOf returns the books of a ledger from which nothing has been exported.
+func booksOf(t *testing.T, from monthRows) *payment.Books {
 	t.Helper()
-	month, err := payment.ReadMonth(t.Context(), from, "RA2", day, today)
+	facts, factsErr := from.PaymentFacts(t.Context(), "RA2")
+	all, err := from.Bookings(t.Context(), m.BookingFilter{States: []m.BookingState{m.StateConfirmed, m.StateArrived, m.StateCompleted}})
+	expect.NoError(t, errors.Join(factsErr, err))
+	books := &payment.Books{Facts: facts, Orgs: []string{"RA2"}, Today: today, Rooms: map[m.ID]*m.Room{}}
+	for _, row := range slices.DeleteFunc(all, func(b m.BookingRow) bool { return b.GuestOrg != "RA2" }) {
+		b, bookingErr := from.BookingDetail(t.Context(), row.Booking)
+		room, err := from.RoomDetail(t.Context(), row.Room)
+		expect.NoError(t, errors.Join(bookingErr, err))
+		books.Bookings = append(books.Bookings, payment.Booking{BookingRow: row, Everyone: b.Fold.Facts.People, Left: b.Fold.GuestsLeft})
+		books.Rooms[row.Booking] = &room.Room
+		if row.State != m.StateConfirmed {
+			slept := m.Range{From: row.Dates.From, To: min(row.Dates.To, today)}
+			books.Stays = append(books.Stays, m.Stay{Booking: row.Booking, Week: row.Week, Paid: slept})
+		}
+	}
+	return books
+}
+
+func readMonth(t *testing.T, from monthRows, day m.Date) *payment.Month {
+	t.Helper()
+	return readMonthIn(t, booksOf(t, from), from, day)
+}
+
+func readMonthIn(t *testing.T, books *payment.Books, from monthRows, day m.Date) *payment.Month {
+	t.Helper()
+	source := withBooks{from, stubs{from}, books, markettest.NewWorld(t).Founder.View()}
+	month, err := payment.ReadMonth(t.Context(), source, "RA2", day, today)
 	expect.NoError(t, err)
 	return month
 }
@@ -130,7 +177,7 @@ func TestWhatATrustOwesForFebruary(t *testing.T) {
 }
 
 func TestOnlyThoseWhoSetTheTermsSeeWhatIsOwed(t *testing.T) {
-	_, err := payment.ReadMonth(t.Context(), &ledger{outsider: true}, "RA2", today, today)
+	_, err := payment.ReadMonth(t.Context(), withBooks{monthRows: &ledger{outsider: true}}, "RA2", today, today)
 	expect.Equal(t, m.CodeOf(err), m.NotAllowed)
 }
 
@@ -158,39 +205,21 @@ func TestTypedNamesAreNotFormulasInTheExport(t *testing.T) {
 	expect.Equal(t, exportedCells(t, readMonth(t, l, today), true, "Guest", "Room"), []string{"'=1+1 | '@SUM(A1)"})
 }
 
-// exportingLedger also knows what has been exported.
-type exportingLedger struct {
-	*ledger
-	*office
-}
-
-func (l exportingLedger) PaymentBooks(context.Context, string) (*payment.Books, error) {
-	return &l.Books, nil
-}
-
-func (l exportingLedger) Bookings(ctx context.Context, f m.BookingFilter) ([]m.BookingRow, error) {
-	return l.ledger.Bookings(ctx, f)
-}
-
-func (l exportingLedger) Stays(ctx context.Context, f m.NightsFilter) ([]m.Stay, error) {
-	return l.ledger.Stays(ctx, f)
-}
-
 func TestAShortenedStayIsAnAdjustmentInTheNextExport(t *testing.T) {
-	l := exportingLedger{&ledger{terms: trustPays(0)}, newOffice(t, trustPays(0))}
-	l.stay(0, nights(january+4, 14), 7700)
-	l.export(january)
-	l.stay(0, nights(january+4, 9), 7700)
+	l, o := &ledger{terms: trustPays(0)}, newOffice(t, trustPays(0))
+	o.stay(0, nights(january+4, 14), 7700)
+	o.export(january)
+	o.stay(0, nights(january+4, 9), 7700)
 	l.book(m.StateCompleted, nights(january+4, 9)).Week = 7700
 
-	month := readMonth(t, l, february)
+	month := readMonthIn(t, &o.Books, l, february)
 	expect.Equal(t, month.Owed, 0)
 	expect.Len(t, month.Adjustments(), 1)
 	expect.Equal(t, exportedCells(t, month, true, "Guest", "First night", "Last night", "Nights", "Owed", "Type"),
 		[]string{"Bea Lodger | 2027-01-14 | 2027-01-18 | -5 | -55.00 | Adjustment for January 2027"})
 
-	l.export(february)
-	again := readMonth(t, l, january)
+	o.export(february)
+	again := readMonthIn(t, &o.Books, l, january)
 	expect.Equal(t, []m.Pence{again.List.Total(), again.Owed}, []m.Pence{15400, 9900}, "the list keeps its total")
 	for _, amount := range []string{"£154.00", "£99.00"} {
 		expect.Contains(t, strings.Join(again.ListNotes(), " "), amount)

@@ -25,11 +25,6 @@ func (m *Month) EarlierUnpaid() rentpaid.Months {
 	return m.Months.Where(func(each rentpaid.Month) bool { return each.First < m.Days.From && each.Unmarked })
 }
 
-// MarkPaidWithEarlier also marks [Month.EarlierUnpaid]. They get no date, because hosts use the dates for tax.
-func (m *Month) MarkPaidWithEarlier(on marketplace.Date) marketplace.Command {
-	return m.MarkPaidExcept(on, m.EarlierUnpaid())
-}
-
 // MarkPaidExcept marks the month and any earlier ones, and records that some payees were not paid.
 func (m *Month) MarkPaidExcept(on marketplace.Date, earlier rentpaid.Months, except ...rentpaid.Payee) marketplace.Command {
 	return markPaid{m, on, earlier, except}

@@ -14,7 +14,7 @@ func TestOnlyTheHostWhoWasPaidOutsideIsLeftOut(t *testing.T) {
 	expect.Equal(t, month.Progress().Due, true)
 	expect.Equal(t, month.Progress().NotSent, 200_00)
 	expect.Len(t, labels(month), 0)
-	expect.Len(t, x.books().Changes(), 0)
+	expect.Len(t, changes(x.books()), 0)
 	expect.Len(t, x.month(february).List.Rows, 0)
 }
 
@@ -46,5 +46,5 @@ func TestAStayThatIsEnteredAfterItsMonthWasPaidOutsideCanBeMarkedToo(t *testing.
 func TestHostsWhoWereMarkedOnDifferentComputersAreAllPaid(t *testing.T) {
 	x := newTrust(t).owingForJanuary().after(onTwoComputers(steps{paySamOutside}, steps{payUmaOutside}))
 	expect.Equal(t, x.month(january).Balances().Total(), rentpaid.Sums{Owed: 300_00, Paid: 300_00})
-	expect.Len(t, x.books().Changes(), 0)
+	expect.Len(t, changes(x.books()), 0)
 }

@@ -122,7 +122,10 @@ func TestWhatIsLeftToPayAHost(t *testing.T) {
 
 func TestWhatALeadAndAHostAreToldOfAMonth(t *testing.T) {
 	const sent, paid = "sent to finance on 4 February 2027", "paid on 5 February 2027"
-	withFebruary := func(x *trust) { x.lead.Do(x.month(february).MarkPaidWithEarlier(x.Today())) }
+	withFebruary := func(x *trust) {
+		month := x.month(february)
+		x.lead.Do(month.MarkPaidExcept(x.Today(), month.EarlierUnpaid()))
+	}
 	for name, c := range map[string]struct {
 		steps  steps
 		status string

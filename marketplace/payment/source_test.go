@@ -2,12 +2,30 @@ package payment_test
 
 import (
 	"context"
+	"errors"
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"
 )
+
+// stubs completes a source that lists all of each guest's bookings.
+type stubs struct{ rows }
+
+// rows is the queries that a test's source answers itself.
+type rows interface {
+	PaymentFacts(ctx context.Context, org string) (m.PaymentFacts, error)
+	Bookings(context.Context, m.BookingFilter) ([]m.BookingRow, error)
+	BookingDetail(context.Context, m.ID) (m.BookingDetail, error)
+}
+
+func (s stubs) WhoPays(ctx context.Context, booking m.ID) (payment.Stay, error) {
+	b, bookingErr := s.BookingDetail(ctx, booking)
+	facts, factsErr := s.PaymentFacts(ctx, b.GuestOrg)
+	others, err := s.Bookings(ctx, m.BookingFilter{Arrival: b.Arrival})
+	return payment.Of(facts, &b, others), errors.Join(bookingErr, factsErr, err)
+}
 
 // answering is a store that knows who pays better than a list of bookings does.
 type answering struct {

@@ -12,7 +12,7 @@ import (
 func (m *Month) Listed(booking marketplace.ID) (stay rentpaid.Ongoing, isListed bool) {
 	isOther := func(r marketplace.RentRow) bool { return r.Booking != booking }
 	rows := slices.DeleteFunc(slices.Clone(m.List.Rows), isOther)
-	if spanOf(rows).Nights() <= 0 && m.books != nil {
+	if spanOf(rows).Nights() <= 0 {
 		for _, list := range m.books.unreplaced() {
 			if list.counts && list.Month != m.Days.From {
 				rows = append(rows, list.Rows...)

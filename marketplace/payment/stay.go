@@ -11,6 +11,7 @@ import (
 
 // Source is the queries that a stay's terms are read from.
 type Source interface {
+	HostSource
 	PaymentFacts(ctx context.Context, org string) (marketplace.PaymentFacts, error)
 	Bookings(ctx context.Context, f marketplace.BookingFilter) ([]marketplace.BookingRow, error)
 }
@@ -40,15 +41,15 @@ type Stay struct {
 	enteredOn marketplace.Date
 }
 
-// HostSource is a [Source] that can answer for a host, who cannot list their guest's bookings in other rooms.
+// HostSource can answer for a host, who cannot list their guest's bookings in other rooms.
 type HostSource interface {
 	WhoPays(ctx context.Context, booking marketplace.ID) (Stay, error)
 }
 
 // Read returns who pays for a booking.
 func Read(ctx context.Context, from Source, b *marketplace.BookingDetail) (Stay, error) {
-	if store, ok := from.(HostSource); ok && b.Side == marketplace.SideHost {
-		return store.WhoPays(ctx, b.Booking)
+	if b.Side == marketplace.SideHost {
+		return from.WhoPays(ctx, b.Booking)
 	}
 	facts, err := from.PaymentFacts(ctx, b.GuestOrg)
 	if err != nil {
@@ -66,9 +67,9 @@ func readWith(ctx context.Context, from Source, facts marketplace.PaymentFacts, 
 		return Stay{}, err
 	}
 	s := Of(facts, b, others)
-	if store, ok := from.(HostSource); ok && (s.Shared() || len(others) > 1 || s.isCarried() || b.GuestOrg != facts.Org) {
+	if s.Shared() || len(others) > 1 || s.isCarried() || b.GuestOrg != facts.Org {
 		// Rows do not say who shared or left early.
-		known, err := store.WhoPays(ctx, b.Booking)
+		known, err := from.WhoPays(ctx, b.Booking)
 		if err != nil {
 			return Stay{}, err
 		}
@@ -150,11 +151,6 @@ func (s *Stay) resolve() {
 			s.Terms = g.terms
 		}
 	}
-}
-
-// PayerChanged is [Stay.PayerChanged] for a booking's first guest, without their other stays.
-func PayerChanged(facts marketplace.PaymentFacts, b *marketplace.BookingRow) (at marketplace.Instant) {
-	return Of(facts, &marketplace.BookingDetail{BookingRow: *b}, nil).PayerChanged()
 }
 
 // PayerChanged returns when it last changed who pays the host, or zero. Naming the first payer is not a change.

@@ -28,6 +28,10 @@ func (s source) Bookings(context.Context, m.BookingFilter) ([]m.BookingRow, erro
 	return s.bookings, nil
 }
 
+func (source) BookingDetail(context.Context, m.ID) (m.BookingDetail, error) {
+	return m.BookingDetail{BookingRow: booking(1, m.StateConfirmed, first, 42)}, nil
+}
+
 var first = m.NewDate(2027, 1, 14)
 
 func booking(id byte, state m.BookingState, from m.Date, nights m.Date) m.BookingRow {
@@ -60,7 +64,7 @@ func TestHowManyNightsTheTrustPaysFor(t *testing.T) {
 		"another trust's nights":   {source{[]m.Fact{usual}, []m.BookingRow{elsewhere}}, 28},
 		"a cancelled first room":   {source{[]m.Fact{usual}, []m.BookingRow{booking(2, m.StateCancelled, first-10, 10)}}, 28},
 	} {
-		stay, err := payment.Read(t.Context(), c.source, &m.BookingDetail{BookingRow: booking(1, m.StateConfirmed, first, 42)})
+		stay, err := payment.Read(t.Context(), stubs{c.source}, &m.BookingDetail{BookingRow: booking(1, m.StateConfirmed, first, 42)})
 		expect.NoError(t, err)
 		trust, guest := stay.Parts()
 		expect.Equal(t, []int{trust.Nights.Nights(), guest.Nights.Nights()}, []int{c.want, 42 - c.want}, name)
@@ -73,7 +77,7 @@ func TestThePartsAddUpToThePenny(t *testing.T) {
 		b := &m.BookingDetail{BookingRow: booking(1, m.StateConfirmed, first, m.Date(number(200, "nights")))}
 		b.Week = m.Pence(number(20000, "rent"))
 		b.Fold = m.Booking{Dates: b.Dates, Week: b.Week, Earlier: []m.EarlierRent{{Until: first + m.Date(number(60, "change")), Week: 9999}}}
-		stay, err := payment.Read(t.Context(), source{facts: []m.Fact{&m.PaymentSet{Booking: b.Booking, Terms: trustPays(number(100, "paid"))}}}, b)
+		stay, err := payment.Read(t.Context(), stubs{source{facts: []m.Fact{&m.PaymentSet{Booking: b.Booking, Terms: trustPays(number(100, "paid"))}}}}, b)
 		expect.NoError(r, err)
 		trust, guest := stay.Parts()
 		expect.Equal(r, trust.Rent+guest.Rent, b.Fold.Total())

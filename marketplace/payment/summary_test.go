@@ -43,7 +43,7 @@ func TestASummarySaysWhoPaysAndAnyDeposit(t *testing.T) {
 	stay := payment.Of(statements(t, usual), &m.BookingDetail{BookingRow: booking(1, m.StateConfirmed, first, 7)}, nil)
 	expect.Contains(t, stay.ForReader(true)[0], "pays you")
 	expect.Contains(t, stay.ForReader(false)[0], "pays the host")
-	expect.Equal(t, stay.DepositForGuest(), "")
+	expect.Lacks(t, strings.Join(stay.Summary(), " "), "deposit")
 	expect.Contains(t, payment.Stay{}.ForReader(true)[0], "not yet recorded")
 }
 
@@ -71,7 +71,7 @@ func TestAHostIsOnlyToldOfARealChangeOfPayer(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			facts := statements(t, &m.PaymentSet{Booking: b.Booking, Terms: c.was}, &m.PaymentSet{Booking: b.Booking, Terms: c.now})
 			facts.Entries[1].Clock = m.Clock(first.Time().UnixMilli()) << 16
-			expect.Equal(t, !payment.PayerChanged(facts, &b).IsZero(), c.changed)
+			expect.Equal(t, !payment.Of(facts, &m.BookingDetail{BookingRow: b}, nil).PayerChanged().IsZero(), c.changed)
 		})
 	}
 }

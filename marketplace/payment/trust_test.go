@@ -64,7 +64,7 @@ func (x *trust) books() *payment.Books {
 	b.Exports, b.Paid, b.Payees = x.entries(m.RentExported{}.Kind()), x.entries(m.RentPaid{}.Kind()), x.entries(m.PayeePaid{}.Kind())
 	for _, id := range x.RoomIDs() {
 		room := x.Room(id)
-		b.Stays = append(b.Stays, m.StaysOf(x.System(), room, b.Today)...)
+		b.Stays = append(b.Stays, markettest.StaysOf(x.System(), room, b.Today)...)
 		for _, each := range room.Bookings {
 			b.Rooms[each.ID], b.Landings[each.ID] = room, each.FirstLanding(x.lead.View())
 			b.Bookings = append(b.Bookings, payment.Booking{BookingRow: x.row(each.ID), Everyone: each.Facts.People})
@@ -95,6 +95,10 @@ func (x *trust) row(id m.ID) m.BookingRow {
 }
 
 func (x *trust) PaymentBooks(context.Context, string) (*payment.Books, error) { return x.books(), nil }
+
+func (x *trust) WhoPays(ctx context.Context, booking m.ID) (payment.Stay, error) {
+	return stubs{x}.WhoPays(ctx, booking)
+}
 
 func (x *trust) WithView(_ context.Context, read func(m.View) error) error {
 	return read(x.lead.View())

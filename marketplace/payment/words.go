@@ -51,13 +51,12 @@ func (s Stay) OnlyNightsStayed() []string {
 	return []string{NightsStayed}
 }
 
-// voice is how sentences name the guest and the host.
-type voice struct{ pays, host, nothing, deposit string }
+// voice is how sentences name the host.
+type voice struct{ host string }
 
 var (
-	toGuest    = voice{"You pay", "your host", "You do not pay any rent for this room.", "Your host has asked you for a deposit of "}
-	toHost     = voice{"The guest pays", "you", "The guest does not pay any rent.", "The guest pays a deposit of "}
-	aboutGuest = voice{"The guest pays", "the host", "The guest does not pay any rent.", "The guest pays a deposit of "}
+	toHost     = voice{"you"}
+	aboutGuest = voice{"the host"}
 )
 
 // WhenPaid tells a host when a trust's rent reaches them.
@@ -70,9 +69,6 @@ func (s Stay) whenSent(v voice) string {
 	}
 	return " " + WhenPaid(s.facts)
 }
-
-// ForGuest says who pays what, addressed to the guest. It is empty if that is not recorded.
-func (s Stay) ForGuest() []string { return s.sentences(toGuest) }
 
 // Sentences says who pays what, for staff and the agreement. It is empty if that is not recorded.
 func (s Stay) Sentences() []string { return s.sentences(aboutGuest) }
@@ -93,9 +89,6 @@ func (s Stay) ForReader(isHost bool) []string {
 	return s.forHost()
 }
 
-// DepositForGuest returns "" unless the host has asked for a deposit.
-func (s Stay) DepositForGuest() string { return s.deposit(toGuest) }
-
 // Summary says all that is recorded, and where it comes from.
 func (s Stay) Summary() []string { return s.summary(aboutGuest) }
 
@@ -114,19 +107,17 @@ func (s Stay) summary(v voice) []string {
 		all = append(all, "This is the trust’s default arrangement.")
 	}
 	if s.Deposit > 0 {
-		all = append(all, s.deposit(v))
+		all = append(all, s.deposit())
 	}
 	return all
 }
 
-func (s Stay) deposit(v voice) string {
-	if s.Deposit == 0 {
-		return ""
-	}
+func (s Stay) deposit() string {
+	sentence := "The guest pays a deposit of " + s.Deposit.String() + "."
 	if s.Shared() {
-		return v.deposit + s.Deposit.String() + ". " + oneDeposit
+		return sentence + " " + oneDeposit
 	}
-	return v.deposit + s.Deposit.String() + "."
+	return sentence
 }
 
 // sentences must not be reworded for a host: replies to earlier versions' emails quote them.
@@ -146,13 +137,13 @@ func (s Stay) sentences(v voice) (all []string) {
 		}
 		all = append(all, fmt.Sprintf("%s %s %s for %s.", s.Trust, pays, trust.Rent, describe(trust.Nights))+s.whenSent(v))
 		if guest == (Part{}) {
-			all = append(all, v.nothing)
+			all = append(all, "The guest does not pay any rent.")
 		}
 	}
 	if guest == (Part{}) {
 		return all
 	}
-	text := fmt.Sprintf("%s %s %s for %s.", v.pays, s.payee(v.host), guest.Rent, describe(guest.Nights))
+	text := fmt.Sprintf("The guest pays %s %s for %s.", s.payee(v.host), guest.Rent, describe(guest.Nights))
 	if note := s.advanceNote(guest); note == "" {
 		text += timing(s.Terms.When, guest.Nights)
 	} else if v != toHost || !s.Terms.ViaTrust { // or else it is between the guest and the trust

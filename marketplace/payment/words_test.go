@@ -10,7 +10,7 @@ import (
 	"settle.example/settle/marketplace/payment"
 )
 
-func TestAGuestReadsWhoIsPaidHowMuchAndUntilWhen(t *testing.T) {
+func TestTheSentencesSayWhoIsPaidHowMuchAndUntilWhen(t *testing.T) {
 	facts := regexp.MustCompile(`Surrey|host|£[\d.]+\d|\d+ \w+ 2027`)
 	const first4Weeks, last2Weeks = "£280.00, 14 January 2027, 10 February 2027", "£140.00, 11 February 2027, 24 February 2027"
 	for name, c := range map[string]struct {
@@ -26,7 +26,7 @@ func TestAGuestReadsWhoIsPaidHowMuchAndUntilWhen(t *testing.T) {
 			b := &m.BookingDetail{BookingRow: booking(1, m.StateConfirmed, first, 42)}
 			set := &m.Entry{Fact: &m.PaymentSet{Booking: b.Booking, Terms: c.terms}}
 			stay := payment.Of(m.PaymentFacts{OrgName: "Surrey", Entries: []*m.Entry{set}}, b, nil)
-			expect.Equal(t, strings.Join(facts.FindAllString(strings.Join(stay.ForGuest(), " "), -1), ", "), c.want)
+			expect.Equal(t, strings.Join(facts.FindAllString(strings.Join(stay.Sentences(), " "), -1), ", "), c.want)
 		})
 	}
 }

@@ -104,15 +104,14 @@ type rentMonth struct {
 
 // rentEmail returns a month's email about a stay, as it would be today. It is empty if the user cannot read that list.
 func (p *planner) rentEmail(q *question, month time.Time) (string, error) {
-	records, ok := p.store.(Records)
-	if !ok || q.request == nil {
+	if q.request == nil {
 		return "", nil
 	}
 	key := rentMonth{q.guestOrg, month}
 	if _, isRead := p.rent[key]; !isRead {
-		list, err := payment.ReadMonth(p.ctx, records, q.guestOrg, marketplace.DateOf(month), p.now.Date())
+		list, err := payment.ReadMonth(p.ctx, p.store, q.guestOrg, marketplace.DateOf(month), p.now.Date())
 		if p.rent[key] = nil; err == nil {
-			p.rent[key], err = thanks.Rent(p.ctx, records, list)
+			p.rent[key], err = thanks.Rent(p.ctx, p.store, list)
 		}
 		if err != nil && !isRuleRefusal(err) {
 			return "", err
@@ -130,11 +129,10 @@ func (p *planner) rentEmail(q *question, month time.Time) (string, error) {
 
 // paymentEmail returns the news of a host's latest payment, if that is what they are answering.
 func (p *planner) paymentEmail(s subject, host marketplace.ID) (string, error) {
-	records, ok := p.store.(Records)
-	if !ok || !strings.Contains(s.words, "your rent has been paid") {
+	if !strings.Contains(s.words, "your rent has been paid") {
 		return "", nil
 	}
-	email, err := thanks.Paid(p.ctx, records, host, marketplace.MaxDate)
+	email, err := thanks.Paid(p.ctx, p.store, host, marketplace.MaxDate)
 	if isRuleRefusal(err) {
 		return "", nil
 	}

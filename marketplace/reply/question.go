@@ -7,18 +7,22 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/feature/thanks"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/helpwords"
 	"settle.example/settle/marketplace/internal/replylink"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/payment"
 )
 
 // Store is what importing reads and writes.
 type Store interface {
-	notice.Source
+	payment.MonthSource
+	thanks.RentSource
 	// Referenced returns the records whose IDs start with a reference.
 	Referenced(ctx context.Context, reference string) ([]marketplace.ID, error)
-	WithView(context.Context, func(marketplace.View) error) error
+	Arrivals(context.Context, marketplace.ArrivalFilter) ([]marketplace.ArrivalRow, error)
+	Rooms(context.Context, marketplace.RoomFilter) ([]marketplace.RoomRow, error)
 	Do(context.Context, marketplace.Command) (marketplace.Receipt, error)
 }
 
@@ -52,7 +56,7 @@ const (
 )
 
 // readQuestions finds the questions of all the references.
-func (p *planner) readQuestions(references []string) (err error) {
+func (p *planner) readQuestions(references []string) error {
 	var ids []marketplace.ID
 	for _, reference := range slices.Compact(slices.Sorted(slices.Values(references))) {
 		if found, err := p.store.Referenced(p.ctx, reference); err != nil {
@@ -61,14 +65,7 @@ func (p *planner) readQuestions(references []string) (err error) {
 			ids = append(ids, found[0])
 		}
 	}
-	notices := map[marketplace.ID][]notice.Notice{}
-	if records, ok := p.store.(Records); ok {
-		notices, err = records.Requests(p.ctx, ids)
-	} else {
-		for i := 0; i < len(ids) && err == nil; i++ {
-			notices[ids[i]], err = p.store.Notices(p.ctx, ids[i])
-		}
-	}
+	notices, err := p.store.Requests(p.ctx, ids)
 	return cmp.Or(err, p.store.WithView(p.ctx, func(v marketplace.View) (err error) {
 		for i := 0; i < len(ids) && err == nil; i++ {
 			p.known[replylink.TagOf(ids[i]).Reference], err = questions(v, ids[i], notices[ids[i]])

@@ -2,27 +2,16 @@ package reply
 
 import (
 	"cmp"
-	"context"
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/feature/thanks"
 	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/mailfile"
 	"settle.example/settle/marketplace/internal/replylink"
 	"settle.example/settle/marketplace/notice"
-	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/signup"
 )
-
-// Records is the part of a [Store] that finds every known sender, and reads many requests or rent emails at once.
-type Records interface {
-	payment.MonthSource
-	thanks.RentSource
-	Arrivals(context.Context, marketplace.ArrivalFilter) ([]marketplace.ArrivalRow, error)
-	Rooms(context.Context, marketplace.RoomFilter) ([]marketplace.RoomRow, error)
-}
 
 // sender is someone whose address or name the user can read.
 type sender struct {
@@ -60,24 +49,21 @@ func (p *planner) readSenders() error {
 	for i, n := range notices {
 		add(n.Email, sender{name: n.Name, person: n.Person, notices: notices[i : i+1]})
 	}
-	if records, ok := p.store.(Records); ok && err == nil {
-		arrivals, arrivalsErr := records.Arrivals(p.ctx, marketplace.ArrivalFilter{Closed: true})
-		for _, a := range arrivals {
-			who := sender{name: a.Name, arrivals: []marketplace.ID{a.Arrival}}
-			if !a.JoinedTo.IsZero() {
-				who.arrivals = nil
-			} else if !a.Closed {
-				p.open = append(p.open, openRecord{id: a.Arrival, name: a.Name, email: a.Personal.Email, isArrival: true})
-			}
-			add(a.Personal.Email, who)
+	arrivals, arrivalsErr := p.store.Arrivals(p.ctx, marketplace.ArrivalFilter{Closed: true})
+	for _, a := range arrivals {
+		who := sender{name: a.Name, arrivals: []marketplace.ID{a.Arrival}}
+		if !a.JoinedTo.IsZero() {
+			who.arrivals = nil
+		} else if !a.Closed {
+			p.open = append(p.open, openRecord{id: a.Arrival, name: a.Name, email: a.Personal.Email, isArrival: true})
 		}
-		rooms, roomsErr := records.Rooms(p.ctx, marketplace.RoomFilter{})
-		for _, r := range rooms {
-			add(r.Email, sender{})
-		}
-		err = cmp.Or(arrivalsErr, roomsErr)
+		add(a.Personal.Email, who)
 	}
-	return cmp.Or(err, p.store.WithView(p.ctx, func(v marketplace.View) error {
+	rooms, roomsErr := p.store.Rooms(p.ctx, marketplace.RoomFilter{})
+	for _, r := range rooms {
+		add(r.Email, sender{})
+	}
+	return cmp.Or(err, arrivalsErr, roomsErr, p.store.WithView(p.ctx, func(v marketplace.View) error {
 		for id, person := range v.System().Persons {
 			text, textErr := v.Text(person.Name)
 			contact, err := marketplace.ContactOf(v, id)

@@ -16,6 +16,8 @@ import (
 
 // office is a lead's store, with one request to the host Nora Field.
 type office struct {
+	reply.Store // for rent, which these tests do not ask about
+
 	t          testing.TB
 	world      *markettest.World
 	lead, host *markettest.Device
@@ -52,6 +54,19 @@ func (o *office) Notices(_ context.Context, about m.ID) (all []notice.Notice, _ 
 	}
 	return all, nil
 }
+
+func (o *office) Requests(ctx context.Context, ids []m.ID) (_ map[m.ID][]notice.Notice, err error) {
+	all := map[m.ID][]notice.Notice{}
+	for _, id := range ids {
+		if all[id], err = o.Notices(ctx, id); err != nil {
+			return nil, err
+		}
+	}
+	return all, nil
+}
+
+func (*office) Arrivals(context.Context, m.ArrivalFilter) ([]m.ArrivalRow, error) { return nil, nil }
+func (*office) Rooms(context.Context, m.RoomFilter) ([]m.RoomRow, error)          { return nil, nil }
 
 func (o *office) Referenced(_ context.Context, reference string) ([]m.ID, error) {
 	if i := slices.IndexFunc(o.asked, func(a *notice.Agreement) bool { return strings.HasPrefix(a.ID.String(), reference) }); i >= 0 {

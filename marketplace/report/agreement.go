@@ -22,12 +22,7 @@ const (
 	agreementType = 11 // points
 )
 
-// Agreement returns a short lodger's agreement for host and guest to sign. What Settle does not know is a line to fill in.
-func Agreement(b *marketplace.BookingDetail, r *marketplace.RoomDetail, system string, made time.Time) Report {
-	return AgreementWith(b, r, Payment{}, system, made)
-}
-
-// AgreementWith is [Agreement] with who pays filled in.
+// AgreementWith returns a short lodger's agreement for host and guest to sign. What Settle does not know is a line to fill in.
 func AgreementWith(b *marketplace.BookingDetail, r *marketplace.RoomDetail, pay Payment, system string, made time.Time) Report {
 	today := marketplace.DateOf(made)
 	occupier, notice := r.Tenure(today)

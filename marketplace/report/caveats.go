@@ -13,20 +13,12 @@ type Caveats struct {
 	Unfinished int                   // stays that are counted until their booked end, which has passed with no departure recorded
 }
 
-// CaveatSource is a source of nights that knows their caveats. The store is one.
+// CaveatSource knows the caveats of some nights. The store is one.
 type CaveatSource interface {
 	Caveats(ctx context.Context, f marketplace.NightsFilter) (Caveats, error)
 	// BookedUnchecked reports whether a room that was booked for any of the nights, at any trust, has no safety check dates.
 	// It reads every room.
 	BookedUnchecked(ctx context.Context, nights marketplace.Range) (bool, error)
-}
-
-// ReadCaveats returns none unless the source is a [CaveatSource].
-func ReadCaveats(ctx context.Context, source any, f marketplace.NightsFilter) (Caveats, error) {
-	if src, ok := source.(CaveatSource); ok {
-		return src.Caveats(ctx, f)
-	}
-	return Caveats{}, nil
 }
 
 // UnrecordedNights is a star if the nights could identify someone, unless the figure may be exact.

@@ -97,9 +97,6 @@ func (c Cell) Kind() Kind { return c.kind }
 // Number returns the number or the pence of the cell, and whether it has one.
 func (c Cell) Number() (int64, bool) { return c.n, c.kind == KindInt || c.kind == KindPence }
 
-// Day returns the day of the cell, and whether it has one.
-func (c Cell) Day() (time.Time, bool) { return c.day, c.kind == KindDate }
-
 // String returns the cell as people read it: "1,234", "£118.52",
 // "7 December 2026", "*".
 func (c Cell) String() string {

@@ -72,7 +72,6 @@ type Section struct {
 
 	Picture *Picture // in a handout: shown before the paragraphs
 
-	Listed  bool     // has no effect
 	Buttons []Button // in a handout's web page: shown after the paragraphs
 
 	// The rest are for handouts. On a front page, Lead numbers a list in a panel, and Beside makes a narrow second column.

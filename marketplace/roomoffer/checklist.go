@@ -13,7 +13,6 @@ type Step string
 
 // The steps, in their order.
 const (
-	StepClaim      Step = "claim" // no longer listed: the host's first change or answer claims the room
 	StepAddress    Step = "address"
 	StepRent       Step = "rent"
 	StepHome       Step = "home"

@@ -16,9 +16,6 @@ type CoverSource interface {
 	Source
 	Setting(ctx context.Context, key string) (string, error)
 	SetSetting(ctx context.Context, key, value string) error
-}
-
-type computerCounter interface {
 	CountComputers(ctx context.Context) (int, error)
 }
 
@@ -69,14 +66,12 @@ func drawCover(ctx context.Context, src CoverSource, now time.Time, random *rand
 	if err := src.SetSetting(ctx, settingDrawn, now.UTC().Format(time.RFC3339)); err != nil {
 		return err
 	}
-	due := float64(now.Sub(last)) / float64(coverEvery)
-	if system, ok := src.(computerCounter); ok {
-		computers, err := system.CountComputers(ctx)
-		if err != nil {
-			return err
-		}
-		due *= coverInAll / float64(max(computers, coverInAll))
+	computers, err := src.CountComputers(ctx)
+	if err != nil {
+		return err
 	}
+	due := float64(now.Sub(last)) / float64(coverEvery)
+	due *= coverInAll / float64(max(computers, coverInAll))
 	if random.Float64() > math.Exp(-due) {
 		_, err = src.Do(ctx, withCopies(ctx, src, coverLetter(random, guardians)))
 	}

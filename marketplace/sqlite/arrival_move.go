@@ -24,12 +24,12 @@ func projectMove(ctx context.Context, t *tx, a *aggregate, arrival *marketplace.
 	return t.exec(ctx, "DELETE FROM arrival_move WHERE arrival = ?", a.id)
 }
 
-// Moved implements moverows.Index.
+// Moved implements marketplace.Index.
 func (x helpIndex) Moved() ([]marketplace.ID, error) {
 	return x.a.ids(x.ctx, "SELECT a.id FROM arrival_move m CROSS JOIN arrival a ON a.arrival = m.arrival ORDER BY a.at, a.id")
 }
 
-// LandingElsewhere implements moverows.Index.
+// LandingElsewhere implements marketplace.Index.
 func (x helpIndex) LandingElsewhere(at []marketplace.Instant) (all []marketplace.OtherLanding, _ error) {
 	seconds := make([]int64, len(at)) // JSON would write an instant as text
 	for i := range at {

@@ -60,7 +60,7 @@ func (p *introducing) send() (text string) {
 	evenAll(p.t, p.node, p.founder)
 	for _, e := range sure(p.node.DueEmailsOverTLS(p.t.Context(), 0)) {
 		if p.do(p.node, e.Record(m.NoticeMailed)); e.Person == p.nora {
-			body, _ := e.WithLinks("leads@example.org")
+			body, _ := e.Parts("leads@example.org")
 			text += e.Subject + body
 		}
 	}

@@ -141,7 +141,6 @@ func (k *keeping) pages(s *sqlite.Store) string {
 	show(s.WaitingForHelp(ctx, waiting.Filter{}))
 	show(s.Roster(ctx, roster.Filter{Group: roster.Landing, Closed: true, First: 500}))
 	show(s.Overview(ctx, today.OverviewFilter{}))
-	show(s.BedForecast(ctx))
 	show(s.BedShortages(ctx))
 	show(s.Calls(ctx))
 	show(s.BookingDetail(ctx, k.newBooking))

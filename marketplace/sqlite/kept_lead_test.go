@@ -77,7 +77,8 @@ func TestAStoppedLeadCannotExportAShortListOfRent(t *testing.T) {
 				expect.Len(t, hers.ListNotes(), 0, "no advice on what to pay")
 				_, err := k.hana.Do(t.Context(), hers.List)
 				expect.Equal(t, m.CodeOf(err), m.Changed, when)
-				expect.Len(t, sure(k.hana.PaymentBooks(t.Context(), "RXX")).Changes(), 0, when)
+				_, changes := sure(k.hana.PaymentBooks(t.Context(), "RXX")).Review()
+				expect.Len(t, changes, 0, when)
 
 				whole := month(k.lead).List
 				expect.Equal(t, whole.Total(), 4714, "3 nights at £110 a week")

@@ -77,7 +77,7 @@ func TestNoPackGivesAHostAsThePersonToTurnTo(t *testing.T) {
 func TestTheLeadHearsThatAHostIsLeftOut(t *testing.T) {
 	p := newHostedPlan(t)
 	lacks := func() string {
-		return fmt.Sprint(sure(arrivalpack.Read(t.Context(), p.lead, p.guest, p.c.now)).Lacks())
+		return fmt.Sprint(sure(arrivalpack.Read(t.Context(), p.lead, p.guest, p.c.now)).Missing())
 	}
 	expect.Lacks(t, lacks(), "one of their hosts")
 	hostsAsHelp["typed name"](p)

@@ -33,7 +33,7 @@ func (s *Store) Arrivals(ctx context.Context, f marketplace.ArrivalFilter) ([]ma
 	return rows, err
 }
 
-// CountArrivals implements marketplace.Queries.
+// CountArrivals counts the rows of [Store.Arrivals].
 func (s *Store) CountArrivals(ctx context.Context, f marketplace.ArrivalFilter) (int, error) {
 	return get(ctx, s.ask, func(a *asking) (int, error) {
 		return a.countArrivals(ctx, f)

@@ -264,7 +264,7 @@ func BenchmarkAtSize(b *testing.B) {
 	})
 	b.Run("stays_page", func(b *testing.B) {
 		timed(b, func(int) {
-			must[[]marketplace.Stay](b)(s.Stays(ctx, marketplace.NightsFilter{WithMonth: c.today, Limit: 50}))
+			must[[]marketplace.Stay](b)(s.Stays(ctx, marketplace.NightsFilter{WithMonth: c.today}))
 		})
 	})
 	b.Run("today", func(b *testing.B) { timed(b, func(int) { must[marketplace.Today](b)(s.Today(ctx)) }) })

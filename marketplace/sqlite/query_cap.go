@@ -55,21 +55,7 @@ func (s *Store) CapPolicies(ctx context.Context) ([]marketplace.CapPolicy, error
 	return rows, err
 }
 
-// CapPreview implements marketplace.Queries, with the current cap's scope and sums for services.
-func (s *Store) CapPreview(ctx context.Context, percent int, areas []marketplace.CapArea) (marketplace.CapPreview, error) {
-	next := marketplace.SetCap{Percent: percent, Areas: areas}
-	err := s.ask(ctx, func(a *asking) error {
-		current := a.capToday()
-		next.Services, next.HomesOnly = cmp.Or(current.Services, marketplace.PublishedServices(a.today)), current.HomesOnly
-		return nil
-	})
-	if err != nil {
-		return marketplace.CapPreview{}, err
-	}
-	return s.RoomsOver(ctx, next)
-}
-
-// RoomsOver counts the live rooms whose rent a new cap would forbid.
+// RoomsOver counts the live rooms whose rent a new cap would forbid, the areas with the most first.
 func (s *Store) RoomsOver(ctx context.Context, next marketplace.SetCap) (marketplace.CapPreview, error) {
 	policy := marketplace.Cap{Percent: next.Percent, Areas: map[string]marketplace.CapArea{}, Services: next.Services, HomesOnly: next.HomesOnly}
 	for _, a := range next.Areas {

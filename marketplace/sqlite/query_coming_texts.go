@@ -14,17 +14,17 @@ import (
 	"settle.example/settle/marketplace/written"
 )
 
-// DescribePlan implements [today.PlanSource].
+// DescribePlan implements [today.Source].
 func (s *taskSource) DescribePlan(p *coming.Plan) { s.keep(s.a.describePlan(s.ctx, p)) }
 
-// OwnHelp implements [today.PlanSource].
+// OwnHelp implements [today.Source].
 func (s *taskSource) OwnHelp(pairing marketplace.ID) coming.Plan {
 	p, err := s.a.ownHelp(s.ctx, pairing)
 	s.keep(err)
 	return p
 }
 
-// WhoPays implements [today.PlanSource].
+// WhoPays implements [today.Source].
 func (s *taskSource) WhoPays(booking marketplace.ID) []string {
 	pay, err := s.a.whoPays(s.ctx, booking)
 	s.keep(err)

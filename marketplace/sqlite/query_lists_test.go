@@ -222,12 +222,12 @@ func TestRoomsAreFound(t *testing.T) {
 	for _, a := range areas {
 		lower.Areas = append(lower.Areas, a)
 	}
-	preview := must[marketplace.CapPreview](t)(s.CapPreview(ctx, lower.Percent, lower.Areas))
+	preview := must[marketplace.CapPreview](t)(s.RoomsOver(ctx, lower))
 	expect.Equal(t, preview.Live, 1) // the other room is paused
 	expect.Equal(t, preview.Over, 1)
 	expect.Len(t, preview.In, 1)
 	expect.Equal(t, preview.In[0], marketplace.AreaCount{Area: "Guildford", Rooms: 1})
-	same := must[marketplace.CapPreview](t)(s.CapPreview(ctx, 90, lower.Areas))
+	same := must[marketplace.CapPreview](t)(s.RoomsOver(ctx, marketplace.SetCap{Percent: 90, Areas: lower.Areas}))
 	expect.Equal(t, same.Live, 1)
 	expect.Equal(t, same.Over, 0)
 	expect.Len(t, same.In, 0)

@@ -24,7 +24,7 @@ func (s *Store) Nights(ctx context.Context, f marketplace.NightsFilter) ([]marke
 			scope := stayScope{since: f.From, supply: f.By&marketplace.BySupply != 0 || f.Supply != "", away: true}
 			err = a.eachStay(ctx, scope, report.Add)
 		}
-		rows = pageOf(report.Rows(), f.Limit, f.Offset)
+		rows = report.Rows()
 		return err
 	})
 	return rows, err
@@ -64,7 +64,6 @@ func (s *Store) Stays(ctx context.Context, f marketplace.NightsFilter) ([]market
 		slices.SortFunc(stays, func(x, y marketplace.Stay) int {
 			return cmp.Or(cmp.Compare(firstNight(x), firstNight(y)), slices.Compare(x.Booking[:], y.Booking[:]))
 		})
-		stays = pageOf(stays, f.Limit, f.Offset)
 		if f.Unnamed && a.mask == nil { // describing also hides who stayed from someone who is kept from them
 			return nil
 		}

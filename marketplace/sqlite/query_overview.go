@@ -12,9 +12,6 @@ import (
 // Overview returns the people in the user's care, with the state of each one's bed, pickup, buddy, support and pack.
 func (s *Store) Overview(ctx context.Context, f today.OverviewFilter) (all []today.Person, err error) {
 	err = s.ask(ctx, func(a *asking) error {
-		if f.Landing.Valid() {
-			f.Within = max(1, int(f.Landing.To-a.today))
-		}
 		if all, err = a.overview(ctx, f, new(taskrows.Rows)); err != nil {
 			return err
 		}

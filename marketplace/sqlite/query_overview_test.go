@@ -5,13 +5,12 @@ import (
 
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/forecast"
 	"settle.example/settle/marketplace/today"
 )
 
 func TestTheOverviewFollowsThePlan(t *testing.T) {
 	p := newPlan(t)
-	landing := today.OverviewFilter{Landing: m.Range{From: p.dates.From - 5, To: p.dates.From + 9}}
+	landing := today.OverviewFilter{GapFilter: m.GapFilter{Within: 90}}
 	shows := func(want ...string) today.Person {
 		t.Helper()
 		all := sure(p.lead.Overview(t.Context(), landing))
@@ -47,27 +46,8 @@ func TestTheOverviewShowsThatAStayHasEnded(t *testing.T) {
 	p.c.set(p.dates.To)
 	do(t, p.lead, m.MarkArrived{Booking: p.booking, On: p.dates.From})
 	do(t, p.lead, m.MarkLeft{Booking: p.booking})
-	all := sure(p.lead.Overview(t.Context(), today.OverviewFilter{Landing: p.dates}))
+	all := sure(p.lead.Overview(t.Context(), today.OverviewFilter{}))
 	expect.Equal(t, all[0].Ready[m.WantBed].Label, "Completed")
-}
-
-func TestTheForecastCountsBookedNeededAndFree(t *testing.T) {
-	p := newPlan(t)
-	live(t, p.host, p.c, 1)
-	do(t, p.lead, m.RecordArrival{ // with no number of nights, so the usual 28
-		Facts:    m.ArrivalFacts{Org: "RXX", Group: "nurse", At: m.InstantOf(p.c.now.AddDate(0, 0, 40)), Airport: "LHR"},
-		Personal: m.Personal{Given: "Kofi", Family: "Ansah"},
-	})
-	p.meet()
-	beds := sure(p.founder.BedForecast(t.Context()))
-	for _, want := range []forecast.Night{
-		{Date: p.dates.From - 1, Free: 2},
-		{Date: p.dates.From + 5, Booked: 1, Needed: 1, Free: 1},
-		{Date: p.dates.From + 32, Needed: 1, Free: 2},
-		{Date: p.dates.From + 33, Free: 2},
-	} {
-		expect.Equal(t, beds.Hardest(m.Range{From: want.Date, To: want.Date + 1}), want)
-	}
 }
 
 func TestARoomsPositionAndClosedNightsAreRead(t *testing.T) {

@@ -92,7 +92,7 @@ type keptRentChanges struct {
 	noTerms  bool
 }
 
-// RentChanges implements [today.BooksSource].
+// RentChanges implements [today.Source].
 func (s *taskSource) RentChanges(org string) []payment.Change { return s.reviewRent(org).changes }
 
 // RentMonths gives Home the months that have not been sent.

@@ -8,7 +8,6 @@ import (
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/today"
-	"settle.example/settle/marketplace/visibility"
 )
 
 // maxTasks is how many tasks Today returns.
@@ -27,23 +26,13 @@ func (s *Store) JourneyCounts(ctx context.Context) ([]marketplace.Task, error) {
 	return agenda.Journeys, err
 }
 
-// Agenda returns the user's tasks or, for a lead or coordinator, any member's. It fails with NotFound for an unknown person.
+// Agenda returns the user's tasks.
 func (s *Store) Agenda(ctx context.Context, q today.Query) (today.Agenda, error) {
 	return s.agenda(ctx, q, q.Summary)
 }
 
 func (s *Store) agenda(ctx context.Context, q today.Query, withFigures bool) (agenda today.Agenda, err error) {
 	err = s.ask(ctx, func(a *asking) error {
-		if !q.Person.IsZero() && q.Person != a.me.Person {
-			if !a.seesAll(visibility.Stays) {
-				return visibility.Stays.Refusal()
-			}
-			p := a.sys.Persons[q.Person]
-			if p == nil {
-				return notHere("person")
-			}
-			a.me = marketplace.Actor{Person: p.ID, Org: p.Org, Roles: p.Roles}
-		}
 		if _, err := a.readAgenda(ctx, &agenda, q, false); err != nil || !withFigures {
 			return err
 		}

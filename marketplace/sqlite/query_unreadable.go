@@ -166,7 +166,7 @@ func (x helpIndex) IsUnreadable(entry marketplace.Ref) (bool, error) {
 	return why != 0 && why != unreadable.Expired, err
 }
 
-// WhyNoAddress implements [taskrows.Unreadable].
+// WhyNoAddress implements [today.Source].
 func (s *taskSource) WhyNoAddress(booking marketplace.ID) unreadable.Cause {
 	_, b := s.Booking(booking)
 	if b == nil {
@@ -177,7 +177,7 @@ func (s *taskSource) WhyNoAddress(booking marketplace.ID) unreadable.Cause {
 	return why
 }
 
-// WhyUnreadable implements [taskrows.Unreadable].
+// WhyUnreadable implements [today.Source].
 func (s *taskSource) WhyUnreadable(entry marketplace.Ref) unreadable.Cause {
 	why, err := s.a.whyUnreadable(s.ctx, entry)
 	s.keep(err)

@@ -304,7 +304,7 @@ func checkOffers(t *testing.T, w *markettest.World, s *sqlite.Store) {
 func checkNights(t *testing.T, w *markettest.World, s *sqlite.Store) {
 	var stays []marketplace.Stay
 	for _, id := range w.RoomIDs() {
-		stays = append(stays, marketplace.StaysOf(w.System(), w.Room(id), w.Today())...)
+		stays = append(stays, markettest.StaysOf(w.System(), w.Room(id), w.Today())...)
 	}
 	for _, f := range []marketplace.NightsFilter{
 		{},
@@ -312,7 +312,7 @@ func checkNights(t *testing.T, w *markettest.World, s *sqlite.Store) {
 		{By: marketplace.ByMonth | marketplace.ByHostOrg | marketplace.ByGuestOrg | marketplace.ByArea | marketplace.ByGroup, Follow: true},
 		{By: marketplace.ByGuestOrg, HostOrg: "RA2", From: w.Today() - 60, To: w.Today() + 30},
 	} {
-		got, want := must[[]marketplace.NightsRow](t)(s.Nights(ctx, f)), marketplace.GroupNights(stays, f, w.System())
+		got, want := must[[]marketplace.NightsRow](t)(s.Nights(ctx, f)), markettest.GroupNights(stays, f, w.System())
 		expect.Equal(t, got, want, f)
 	}
 	all := must[[]marketplace.Stay](t)(s.Stays(ctx, marketplace.NightsFilter{}))

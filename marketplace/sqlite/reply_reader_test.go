@@ -26,7 +26,7 @@ func TestOnlySettlesWordsAreDroppedFromAQuotation(t *testing.T) {
 	p := newMailing(t)
 	p.request()
 	sent := p.due()[0]
-	text, page := sent.WithLinks("leads@example.org")
+	text, page := sent.Parts("leads@example.org")
 	wrapped := regexp.MustCompile(`(.{40}\S*) `).ReplaceAllString(text, "$1\n")
 	header := "From: sian@example.org\nSubject: RE: " + sent.Subject + "\n"
 	const html, wrote = "Content-Type: text/html\n\nYes", "On 4 Jan 2027, at 09:00, Settle wrote:"

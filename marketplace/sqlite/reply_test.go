@@ -20,7 +20,7 @@ var replyLink = regexp.MustCompile(`<mailto:leads@example\.org\?subject=([^>]+)>
 // links sends the one email that is due, and returns the emails that its links would start.
 func (p *mailing) links() (emails []string) {
 	email := p.due()[0]
-	text, page := email.WithLinks("leads@example.org")
+	text, page := email.Parts("leads@example.org")
 	for _, link := range replyLink.FindAllStringSubmatch(text, -1) {
 		expect.Contains(p.t, page, link[1])
 		emails = append(emails, "From: sian@example.org\nSubject: "+sure(url.QueryUnescape(link[1]))+"\n\n")

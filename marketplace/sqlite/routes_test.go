@@ -161,8 +161,6 @@ func TestABedInAStoppedRoomIsNotCounted(t *testing.T) {
 		expect.Equal(t, slices.ContainsFunc(sure(s.Gaps(t.Context(), m.GapFilter{})).Rows, lacksBed), knows)
 		expect.Equal(t, sure(s.ArrivalDetail(t.Context(), h.guest)).BedGap.Kind == m.GapBed, knows)
 		expect.Equal(t, sure(s.CountArrivals(t.Context(), m.ArrivalFilter{WithoutBed: true})) == 1, knows)
-		beds := sure(s.BedForecast(t.Context()))
-		expect.Equal(t, []bool{beds.Rooms == 0, len(beds.Booked) == 0, len(beds.Needed) == 1}, []bool{knows, knows, knows})
 	}
 }
 

@@ -58,7 +58,7 @@ func (w *scheme) queries(t *testing.T) map[string][][]any {
 	year := marketplace.Range{From: w.today, To: w.today + 365}
 	hosts := w.computers["the host"].Device()
 	return map[string][][]any{
-		"Agenda":          {{today.Query{Summary: true, Journeys: true}}, {today.Query{Person: personAt(t, w.computers["the lead"]), Limit: 50}}},
+		"Agenda":          {{today.Query{Summary: true, Journeys: true}}, {today.Query{Limit: 50}}},
 		"Alternatives":    {{w.booking}},
 		"ArrivalDetail":   {{w.arrival}},
 		"Arrivals":        {{marketplace.ArrivalFilter{}}, {marketplace.ArrivalFilter{Text: "LHR", Sort: "name"}}},
@@ -66,7 +66,6 @@ func (w *scheme) queries(t *testing.T) map[string][][]any {
 		"BookingDetail":   {{w.booking}},
 		"Bookings":        {{marketplace.BookingFilter{}}, {marketplace.BookingFilter{Room: w.room}}, {marketplace.BookingFilter{Arrival: w.arrival}}},
 		"RoomsOver":       {{marketplace.SetCap{Percent: 90}}},
-		"CapPreview":      {{90, []marketplace.CapArea(nil)}},
 		"ClosedNights":    {{[]marketplace.ID{w.room}, year}},
 		"Contact":         {{w.host}},
 		"Conversation":    {{w.booking}},
@@ -74,7 +73,6 @@ func (w *scheme) queries(t *testing.T) map[string][][]any {
 		"WhoPays":         {{w.booking}},
 		"CountArrivals":   {{marketplace.ArrivalFilter{}}},
 		"CountBookings":   {{marketplace.BookingFilter{}}},
-		"CountOffers":     {{marketplace.OfferFilter{}}},
 		"CountRooms":      {{marketplace.RoomFilter{}}},
 		"Directory":       {{"RA2"}},
 		"DueEmails":       {{marketplace.Instant(0)}},
@@ -149,7 +147,7 @@ func (w *scheme) askEverything(t *testing.T, s *sqlite.Store) []answer {
 	t.Helper()
 	all, arguments := w.askWithCallbacks(t.Context(), s), w.queries(t)
 	for method, call := range reflect.ValueOf(s).Methods() {
-		if slices.Contains(notQueries, method.Name) || slices.Contains([]string{"WithView", "EachJourney", "EachLeaver"}, method.Name) {
+		if slices.Contains(notQueries, method.Name) || method.Name == "WithView" {
 			continue
 		}
 		calls := arguments[method.Name]
@@ -173,17 +171,10 @@ func (w *scheme) askEverything(t *testing.T, s *sqlite.Store) []answer {
 
 // askWithCallbacks runs the queries that feature packages build on the store.
 func (w *scheme) askWithCallbacks(ctx context.Context, s *sqlite.Store) []answer {
-	var journeys []marketplace.Journey
-	err := s.EachJourney(ctx, marketplace.Range{From: w.today, To: w.today + 365}, func(j *marketplace.Journey) { journeys = append(journeys, *j) })
-	all := []answer{{"EachJourney", journeys, err}}
+	var all []answer
 	add := func(query string) func(any, error) {
 		return func(value any, err error) { all = append(all, answer{query, value, err}) }
 	}
-	var stays []marketplace.Range
-	err = s.EachLeaver(ctx, marketplace.Range{From: w.today, To: w.today + 365}, func(_ string, stayed marketplace.Range) {
-		stays = append(stays, stayed)
-	})
-	add("EachLeaver")(stays, err)
 	add("match.WorkloadOf")(match.Read(ctx, s, match.WorkloadOf, w.volunteer))
 	add("match.Rank")(match.Read(ctx, s, match.Rank, match.Need{Arrival: w.arrival, Kind: marketplace.OfferBuddy}))
 	add("match.Searches")(match.Read(ctx, s, match.Searches, []marketplace.ID{w.arrival}))

@@ -53,8 +53,9 @@ var roomDraws = []commandDraw{
 		return giveaway.Remove{Room: r.ID}
 	}),
 	draw(func(s *scene) m.PriceRoom { return m.PriceRoom{Room: s.aRoom().ID, Week: 10000} }),
-	draw(func(s *scene) m.DeclareRoom {
-		return m.DeclareRoom{Room: s.aRoom().ID, Declaration: m.Declaration{Premises: m.MainHome, Consents: true}}
+	draw(func(s *scene) m.ChangeRoom {
+		r := s.aRoom()
+		return m.ChangeRoom{Room: r.ID, Facts: r.Facts, Declared: &m.Declaration{Premises: m.MainHome, Consents: true}}
 	}),
 	draw(func(s *scene) m.SetInstantRules {
 		return m.SetInstantRules{Room: s.aRoom().ID, RoomRules: m.RoomRules{On: true}}

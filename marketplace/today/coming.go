@@ -18,15 +18,6 @@ const (
 	taskHelpChanged  marketplace.TaskKind = "help_plans_changed"
 )
 
-// PlanSource is a [Source] that can add the texts of a plan.
-type PlanSource interface {
-	DescribePlan(*coming.Plan)
-	// OwnHelp returns the described plan of one-off help, if the reader is its volunteer.
-	OwnHelp(pairing marketplace.ID) coming.Plan
-	// WhoPays says who pays for a booking, in sentences.
-	WhoPays(booking marketplace.ID) []string
-}
-
 // Coming is a guest, or one-off help, that the reader has agreed to. It is also a task while it is close or has just
 // changed.
 type Coming struct {
@@ -74,49 +65,35 @@ func (r *reader) findComing() {
 	}
 }
 
-func (r *reader) whoPays(booking marketplace.ID) string {
-	if src, ok := r.Source.(PlanSource); ok {
-		return sentences(src.WhoPays(booking)...)
-	}
-	return ""
-}
-
-// changeSource is a [Source] that can price a proposed change.
-type changeSource interface {
-	TermsAfter(booking marketplace.ID, c *marketplace.BookingChange) payment.Proposal
-	GuestShare(booking, guest marketplace.ID) marketplace.Pence
-	DepositBack(booking marketplace.ID) string
-}
-
-func (r *reader) depositBack(booking marketplace.ID) string {
-	if src, ok := r.Source.(changeSource); ok {
-		return src.DepositBack(booking)
-	}
-	return ""
-}
-
 // termsAfter says what the rent would be after a change, and who would pay it.
 func (r *reader) termsAfter(booking marketplace.ID, c taskrows.Change) string {
-	src, ok := r.Source.(changeSource)
-	if !ok {
-		return ""
-	}
 	change := marketplace.BookingChange{RentFrom: c.RentFrom, Facts: marketplace.ChangeProposed{Dates: c.Dates, Week: c.Week}}
-	return payment.InSentences(src.TermsAfter(booking, &change).InBrief()...)
+	return payment.InSentences(r.TermsAfter(booking, &change).InBrief()...)
 }
 
 // guestShare follows another sentence. It is empty if the guest pays nothing.
 func (r *reader) guestShare(j *marketplace.Journey) string {
 	var share marketplace.Pence
-	if src, ok := r.Source.(changeSource); ok {
-		for _, stay := range j.Stays() {
-			share += src.GuestShare(stay.Booking, j.Arrival)
-		}
+	for _, stay := range j.Stays() {
+		share += r.GuestShare(stay.Booking, j.Arrival)
 	}
 	if share == 0 {
 		return ""
 	}
 	return " Their share of the rent now comes to " + payment.Pounds(share) + "."
+}
+
+// leadOfHelp names the recruitment lead of the reader's own one-off help, with their number, and says if a family is coming.
+func (r *reader) leadOfHelp(pairing marketplace.ID) string {
+	p := r.OwnHelp(pairing)
+	if p.ID.IsZero() {
+		return ""
+	}
+	seats := ""
+	if len(p.Guests) > 0 && p.Guests[0].People > 1 {
+		seats = fmt.Sprintf("%d people are travelling, so check that you have enough seats.", p.Guests[0].People)
+	}
+	return sentences(seats, inSentences(p.LeadLine()))
 }
 
 // stillToCome reports whether a delayed guest has yet to arrive, so that nobody is asked whether they did.
@@ -129,20 +106,6 @@ func (r *reader) whileUnderWay(id marketplace.ID) string {
 	isTheirs := func(g coming.Guest) bool { return g.Pairing == id }
 	if i := slices.IndexFunc(r.rows.Plans, func(p coming.Plan) bool { return p.ID == id || slices.ContainsFunc(p.Guests, isTheirs) }); i >= 0 {
 		return inSentences(r.wordPlan(r.rows.Plans[i], task{}).Lines...)
-	}
-	return ""
-}
-
-// leadOfHelp names the recruitment lead of the reader's own one-off help, with their number, and says if a family is coming.
-func (r *reader) leadOfHelp(pairing marketplace.ID) string {
-	if src, ok := r.Source.(PlanSource); ok {
-		if p := src.OwnHelp(pairing); !p.ID.IsZero() {
-			seats := ""
-			if len(p.Guests) > 0 && p.Guests[0].People > 1 {
-				seats = fmt.Sprintf("%d people are travelling, so check that you have enough seats.", p.Guests[0].People)
-			}
-			return sentences(seats, inSentences(p.LeadLine()))
-		}
 	}
 	return ""
 }
@@ -171,10 +134,8 @@ func (r *reader) listComing() (all []Coming, later int) {
 }
 
 func (r *reader) wordPlan(p coming.Plan, t task) Coming {
-	if src, ok := r.Source.(PlanSource); ok {
-		p.Guests = slices.Clone(p.Guests)
-		src.DescribePlan(&p)
-	}
+	p.Guests = slices.Clone(p.Guests)
+	r.DescribePlan(&p)
 	c := Coming{Task: marketplace.Task{Kind: t.kind, About: p.ID, Due: t.due}, Close: t.urgent, Changes: p.Changes(), Lines: p.Lines()}
 	first := p.FirstToCome()
 	names, when, verb := first.Names(), p.When(r.today), "is"

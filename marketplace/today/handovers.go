@@ -4,7 +4,6 @@ import (
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/internal/unreadable"
 )
 
@@ -42,19 +41,14 @@ func (r *reader) findHandoverTasks() {
 
 // unreadableAddress explains an address that was sent but cannot be shown. Otherwise it is empty.
 func (r *reader) unreadableAddress(booking marketplace.ID) string {
-	if source, ok := r.Source.(taskrows.Unreadable); ok {
-		return r.rows.Granters.Address(source.WhyNoAddress(booking))
-	}
-	return ""
+	return r.rows.Granters.Address(r.WhyNoAddress(booking))
 }
 
 // unreadableMessages does the same for messages.
 func (r *reader) unreadableMessages(all []marketplace.UnreadMessage) string {
 	count := map[unreadable.Cause]int{}
-	if source, ok := r.Source.(taskrows.Unreadable); ok {
-		for _, m := range all {
-			count[source.WhyUnreadable(m.Letter)]++
-		}
+	for _, m := range all {
+		count[r.WhyUnreadable(m.Letter)]++
 	}
 	return r.rows.Granters.Messages(count, false)
 }

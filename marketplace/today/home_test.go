@@ -19,7 +19,7 @@ import (
 // home is a Home page on Friday 15 January 2027. Ruth leads Ada, who lands at RXX on 19 February. Sam hosts and
 // volunteers at RA2, where Maya is the coordinator and registrar. Ruth is the reader unless a case says otherwise.
 type home struct {
-	today.Source
+	stubs
 	taskrows.Rows
 	nameless                bool
 	w                       *markettest.World

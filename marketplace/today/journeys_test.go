@@ -108,8 +108,6 @@ func TestWhoIsInTheOverview(t *testing.T) {
 	noBed := func(h *home) { h.Journeys[0].Gaps = []m.Gap{h.listGap(m.GapBed, m.CauseCancelled).Gap} }
 	checkText(t, grid, start, homeCases{
 		{"the soonest first", asIs, "Bea[View arrival]Ada"},
-		{"by landing", func(h *home) { filter.Landing = h.w.Stay(0, 10) }, "Bea[View arrival]Ada"},
-		{"other days are left out", func(h *home) { filter.Landing = h.w.Stay(0, 9) }, "Bea … never Ada"},
 		{"nobody lacks anything", func(*home) { filter.Lacking = true }, nothing},
 		{"a missing bed, once", func(h *home) {
 			noBed(h)

@@ -47,9 +47,7 @@ func (r *reader) newsText(all []notice.Notice) text {
 	if a.Describe(r.View()) != nil { // the booking's page reports the error
 		return text{title: "The booking for " + row.AllGuests() + " has been updated"}
 	}
-	if src, ok := r.Source.(taskrows.Introducer); ok {
-		src.Introduce(a)
-	}
+	r.Introduce(a)
 	subject, detail := notice.HomeWords(all)
 	if a.LeadName != "" {
 		detail = sentences(detail, "Recruitment lead: "+a.LeadName+".")

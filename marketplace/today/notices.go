@@ -114,9 +114,7 @@ func (r *reader) phoneText(all []notice.Notice) text {
 		if n.Describe(r.View()) != nil { // the call sheet reports the error
 			return text{title: "Please phone the host or volunteer", detail: n.Call}
 		}
-		if src, ok := r.Source.(taskrows.Introducer); ok {
-			src.Introduce(n.Agreement)
-		}
+		r.Introduce(n.Agreement)
 		news = append(news, n.Summary())
 		if !r.noScripts {
 			details = append(details, n.ToPassOn())

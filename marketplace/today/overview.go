@@ -13,8 +13,6 @@ type OverviewFilter struct {
 	// GapFilter lists everyone who lacks something, and everyone else who lands within its days. The default is
 	// [marketplace.PlannedAhead], so that nobody leaves the list as soon as their overdue bed is booked.
 	marketplace.GapFilter
-	// Landing, if set, lists everyone who lands on these days instead.
-	Landing marketplace.Range
 	// Lacking leaves out everyone who lacks nothing yet. The rest are the people whom the Home page counts.
 	Lacking bool
 	// EveryOrg gives a coordinator the people at every trust.
@@ -30,10 +28,10 @@ type Person struct {
 	PackSent        marketplace.TickStep // records that the pack has been sent with the plans as they are in this row
 }
 
-// Overview returns the people in the reader's care with the state of their needs. The most pressing come first, unless
-// the filter asks for days of landing. The store adds the flights.
+// Overview returns the people in the reader's care with the state of their needs. The most pressing come first.
+// The store adds the flights.
 func Overview(src Source, rows *taskrows.Rows, f OverviewFilter) []Person {
-	r, byLanding := newReader(src, rows), f.Landing.Valid()
+	r := newReader(src, rows)
 	if f.EveryOrg && r.me.Roles.Has(marketplace.RoleCoordinator) { // closed and old records only have their gaps
 		for i := range rows.Gaps {
 			if org := rows.Gaps[i].Org; !r.responsibleFor(org) {
@@ -45,12 +43,12 @@ func Overview(src Source, rows *taskrows.Rows, f OverviewFilter) []Person {
 	people, neededBy := map[marketplace.ID]Person{}, map[marketplace.ID]marketplace.Date{}
 	r.eachInCare(f.GapFilter, func(j *marketplace.Journey, gaps []marketplace.Gap) {
 		lands := j.Lands.Date()
-		if byLanding && (lands < f.Landing.From || lands >= f.Landing.To) || j.Colleague && !f.Lacking {
+		if j.Colleague && !f.Lacking {
 			return
 		}
 		soon := lands >= j.Today && lands <= j.Today+marketplace.Date(cmp.Or(f.Within, marketplace.PlannedAhead))
 		row := j.Lacks(gaps, r.now, f.Within)
-		if len(row.Lacks) == 0 && !rows.Overview.Everyone && (f.Lacking || !byLanding && !soon && j.Leads) {
+		if len(row.Lacks) == 0 && !rows.Overview.Everyone && (f.Lacking || !soon && j.Leads) {
 			return
 		}
 		ready := j.Readiness(gaps, r.now)
@@ -60,11 +58,7 @@ func Overview(src Source, rows *taskrows.Rows, f OverviewFilter) []Person {
 		listed = append(listed, row)
 		people[j.Arrival] = Person{Ready: ready, Providers: j.Providers, PackSent: j.Tick(marketplace.StepPack, marketplace.StepDone, 0)}
 	})
-	if byLanding {
-		slices.SortStableFunc(listed, func(x, y marketplace.GapRow) int { return cmp.Compare(x.Lands, y.Lands) })
-	} else {
-		r.sortByUrgency(listed, neededBy)
-	}
+	r.sortByUrgency(listed, neededBy)
 	all := make([]Person, 0, len(people))
 	for _, row := range listed {
 		p := people[row.Arrival]

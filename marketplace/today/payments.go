@@ -6,7 +6,6 @@ import (
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -23,31 +22,19 @@ const (
 // daysToPay allows for a monthly payment run.
 const daysToPay = 31
 
-// BooksSource is a [Source] that knows what has been exported for finance.
-type BooksSource interface {
-	// RentChanges returns the exported months that have changed, if the person may export the organisation's lists.
-	RentChanges(org string) []payment.Change
-}
-
 // findRentChanges finds the months that a trust's finance team has not been sent, or that have changed since.
 func (r *reader) findRentChanges() {
-	source, ok := r.Source.(BooksSource)
-	if !ok {
-		return
-	}
 	for _, org := range r.affairs.Orgs {
-		if books, ok := r.Source.(taskrows.Months); ok {
-			months := books.RentMonths(org)
-			if estimate := books.RentEstimate(org); estimate.Stays > 0 {
-				r.addEstimatedRent(org, estimate)
-			} else {
-				r.findUnsentRent(org, months.Due())
-			}
-			r.findSentRent(org, months)
-			r.findUnsettledHosts(org, months, books)
-			r.findMissingPayers(org, months, books)
+		months := r.RentMonths(org)
+		if estimate := r.RentEstimate(org); estimate.Stays > 0 {
+			r.addEstimatedRent(org, estimate)
+		} else {
+			r.findUnsentRent(org, months.Due())
 		}
-		for _, c := range source.RentChanges(org) {
+		r.findSentRent(org, months)
+		r.findUnsettledHosts(org, months)
+		r.findMissingPayers(org, months)
+		for _, c := range r.RentChanges(org) {
 			r.addRentTask(taskRentChanged, org, c.Title, c.Detail)
 		}
 	}
@@ -74,12 +61,12 @@ func (r *reader) findSentRent(org string, months rentpaid.Months) {
 		sentences("Check that your finance team has paid the rent for "+late.Names()+".", next))
 }
 
-func (r *reader) findUnsettledHosts(org string, months rentpaid.Months, books taskrows.Months) {
+func (r *reader) findUnsettledHosts(org string, months rentpaid.Months) {
 	accounts := months.Accounts()
 	for _, m := range months {
 		for _, b := range m.Balances {
 			if b.Unsettled() {
-				b.Name = cmp.Or(books.PayeeName(b.Payee), "Host "+b.Reference())
+				b.Name = cmp.Or(r.PayeeName(b.Payee), "Host "+b.Reference())
 				r.addUnsettledHost(org, m, b, accounts[b.Payee])
 			}
 		}
@@ -118,11 +105,11 @@ func (r *reader) addSplitAccount(c rentpaid.MarkNet, reference string) {
 	r.addRentTask(kind, c.Org, title, detail, marketplace.Way{Label: "Mark as settled", Do: c, Open: true})
 }
 
-func (r *reader) findMissingPayers(org string, months rentpaid.Months, books taskrows.Months) {
+func (r *reader) findMissingPayers(org string, months rentpaid.Months) {
 	stays := "past stays"
 	if ended := months.Where(func(m rentpaid.Month) bool { return m.Ended && m.NoPayer > 0 }); len(ended) > 0 {
 		stays = "stays in " + ended.Names()
-	} else if !books.LacksPayers(org) && !books.RentEstimate(org).NoPayer {
+	} else if !r.LacksPayers(org) && !r.RentEstimate(org).NoPayer {
 		return
 	}
 	r.addRentTask(taskRentNoPayer, org, "Record who pays for "+stays, "A stay with no payer is not on any list for finance, "+

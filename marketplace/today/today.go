@@ -11,12 +11,18 @@ import (
 	"time"
 
 	"settle.example/settle/internal/feature/catchup"
+	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/internal/feature/probable"
+	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/coming"
 	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/internal/unreadable"
+	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/payment"
 )
 
 // Source looks up the details of single records in one snapshot. A lookup that fails returns a zero value, and whoever
@@ -50,14 +56,33 @@ type Source interface {
 	// OpenCalls returns the calls that have not found a bed, by arrival.
 	OpenCalls() map[marketplace.ID][]marketplace.CallStatus
 	Market() *cohort.Market
+
+	// DescribePlan adds the texts of a plan, and Introduce adds a guest's details to a notice.
+	DescribePlan(*coming.Plan)
+	Introduce(*notice.Agreement)
+	// OwnHelp returns the described plan of one-off help, if the reader is its volunteer.
+	OwnHelp(pairing marketplace.ID) coming.Plan
+
+	// WhoPays says who pays for a booking, in sentences.
+	WhoPays(booking marketplace.ID) []string
+	TermsAfter(booking marketplace.ID, c *marketplace.BookingChange) payment.Proposal
+	GuestShare(booking, guest marketplace.ID) marketplace.Pence
+	DepositBack(booking marketplace.ID) string
+
+	// RentChanges returns the exported months that have changed, if the person may export the organisation's lists.
+	RentChanges(org string) []payment.Change
+	RentMonths(org string) rentpaid.Months
+	RentEstimate(org string) rentpaid.Estimate
+	LacksPayers(org string) bool
+	PayeeName(rentpaid.Payee) string
+
+	WhyNoAddress(booking marketplace.ID) unreadable.Cause
+	WhyUnreadable(entry marketplace.Ref) unreadable.Cause
+	SharingRoute() delivery.Route
 }
 
 // Query chooses the parts of an [Agenda].
 type Query struct {
-	// Person is whose tasks are wanted. Zero is the owner of this computer. Names appear as this computer can read them,
-	// so do not pass the sentences on to someone who may read less.
-	Person marketplace.ID
-
 	Summary  bool // fill in Agenda.Summary and the figures
 	Journeys bool // fill in Agenda.Journeys, which takes every journey under way
 
@@ -247,9 +272,7 @@ type reader struct {
 func newReader(src Source, rows *taskrows.Rows) *reader {
 	if rows == nil {
 		rows = &taskrows.Rows{}
-		if s, ok := src.(taskrows.Route); ok {
-			rows.Delivery.Route = s.SharingRoute()
-		}
+		rows.Delivery.Route = src.SharingRoute()
 	}
 	v := src.View()
 	r := &reader{Source: src, rows: rows, sys: v.System(), me: v.Actor(), now: marketplace.InstantOf(v.Now())}

@@ -21,7 +21,7 @@ func at(days, hour int) marketplace.Instant {
 
 // lead is a lead at 09:00 on Friday. A lookup that these tests do not expect panics.
 type lead struct {
-	today.Source
+	stubs
 	rows    taskrows.Rows
 	people  map[marketplace.ID]marketplace.ArrivalRow
 	entered marketplace.Instant

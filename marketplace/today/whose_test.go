@@ -17,7 +17,7 @@ import (
 
 // desk is a member of a world, with made-up records. A lookup that these tests do not expect panics.
 type desk struct {
-	today.Source
+	stubs
 	view m.View
 }
 

@@ -33,13 +33,10 @@ func (c *Check) addReported(ctx context.Context, from Source, p pack.Member, now
 			return m.Topic == marketplace.MessageMove && m.IsAbout(booking)
 		})
 	})
-	store, ok := from.(interface {
-		WithView(ctx context.Context, read func(marketplace.View) error) error
-	})
-	if !ok || len(bookings) == 0 {
+	if len(bookings) == 0 {
 		return nil
 	}
-	return store.WithView(ctx, func(v marketplace.View) error {
+	return from.WithView(ctx, func(v marketplace.View) error {
 		for _, booking := range bookings {
 			said, err := safety.FeedbackOn(v, booking)
 			if err != nil {

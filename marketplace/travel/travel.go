@@ -19,6 +19,8 @@ import (
 type Source interface {
 	pack.Source
 	Setting(ctx context.Context, key string) (string, error)
+	// Untold returns the parts of a plan whose host or driver has not been told.
+	Untold(ctx context.Context, arrival marketplace.ID) ([]marketplace.Want, error)
 }
 
 // The two results, as people read them.
@@ -171,22 +173,13 @@ func Read(ctx context.Context, from Source, arrival marketplace.ID, now time.Tim
 	return c, nil
 }
 
-// UntoldSource is a [Source] that knows whether hosts and drivers have been told. The store is one.
-type UntoldSource interface {
-	Untold(ctx context.Context, arrival marketplace.ID) ([]marketplace.Want, error)
-}
-
 var (
 	hostNotTold   = Missing{Want: marketplace.WantBed, Code: "host_not_told", Label: "Host not told"}
 	driverNotTold = Missing{Want: marketplace.WantPickup, Code: "driver_not_told", Label: "Driver not told"}
 )
 
 func (c *Check) addUntold(ctx context.Context, from Source, arrival marketplace.ID) error {
-	store, ok := from.(UntoldSource)
-	if !ok {
-		return nil
-	}
-	untold, err := store.Untold(ctx, arrival)
+	untold, err := from.Untold(ctx, arrival)
 	for _, m := range []Missing{hostNotTold, driverNotTold} {
 		if slices.Contains(untold, m.Want) {
 			c.add(m)

@@ -21,7 +21,7 @@ type Config struct {
 	// Knows reports whether a device is a known member. If a dialled stranger's proof depends on missing entries, the
 	// engine fetches members' logs from it until its admission appears. With nil, such strangers are refused.
 	Knows func(oplog.DeviceID) bool
-	// GivesWay needs a Log that is a [Yielder]. If a peer holds another history of the local log, as after a rollback
+	// GivesWay allows [Log.GiveWay]. If a peer holds another history of the local log, as after a rollback
 	// of the folder, the unshared local entries give way and no fork is proven.
 	GivesWay bool
 	// Shared is the seq up to which peers have confirmed the local log. Those entries never give way.

@@ -52,6 +52,14 @@ type Log interface {
 
 	// StoreBlob keeps a photo, whose id is the hash of its bytes.
 	StoreBlob(ctx context.Context, blob []byte) error
+
+	// Removals is called after each Read, and must be at least as new as what that returned.
+	Removals(ctx context.Context) (Removals, error)
+
+	// GiveWay adopts the peers' history of the local log, and reissues the unshared entries under a new key: see
+	// [Config.GivesWay]. The engine is out of date afterwards. It fails with an *oplog.ChainError where this log can never
+	// give way.
+	GiveWay(ctx context.Context, theirs []*oplog.Run) error
 }
 
 // Stored is what Store did.

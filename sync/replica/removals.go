@@ -1,20 +1,13 @@
 package replica
 
 import (
-	"context"
 	"slices"
 
 	"settle.example/settle/sync/oplog"
 )
 
-// Remover is a [Log] whose entries can remove devices. No other entry is sent to a peer before those, since the peer
-// could pass it on to a removed device.
-type Remover interface {
-	// Removals is called after each Read, and must be at least as new as what that returned.
-	Removals(ctx context.Context) (Removals, error)
-}
-
-// Removals is what a [Remover] knows of removed devices.
+// Removals is what a [Log] knows of removed devices. No other entry is sent to a peer before those that remove them,
+// since the peer could pass it on to a removed device.
 type Removals struct {
 	Places  []Place // how far a peer must hold each log to know the same
 	Devices map[oplog.DeviceID]bool

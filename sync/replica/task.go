@@ -83,8 +83,8 @@ type StoreBlob struct {
 func (t Read) Do(ctx context.Context, log Log) Event {
 	runs, err := log.Read(ctx, t.Ranges, t.MaxBytes)
 	done := ReadDone{ID: t.ID, Runs: runs, Err: err}
-	if remover, ok := log.(Remover); ok && err == nil {
-		if done.removals, err = remover.Removals(ctx); err != nil {
+	if err == nil {
+		if done.removals, err = log.Removals(ctx); err != nil {
 			return ReadDone{ID: t.ID, Err: err}
 		}
 	}

@@ -8,13 +8,6 @@ import (
 	"settle.example/settle/sync/oplog"
 )
 
-// Yielder is a [Log] whose unshared local entries can give way: see [Config.GivesWay].
-type Yielder interface {
-	// GiveWay adopts the peers' history of the local log, and reissues the unshared entries under a new key. The engine
-	// is out of date afterwards. It fails with an *oplog.ChainError where this log can never give way.
-	GiveWay(ctx context.Context, theirs []*oplog.Run) error
-}
-
 // GiveWay is the task that lets the local log give way. [StoreDone] answers it.
 type GiveWay struct {
 	ID   TaskID
@@ -23,10 +16,7 @@ type GiveWay struct {
 
 // Do implements Task.
 func (t GiveWay) Do(ctx context.Context, log Log) Event {
-	if y, ok := log.(Yielder); ok {
-		return StoreDone{ID: t.ID, Err: y.GiveWay(ctx, t.Runs)}
-	}
-	return StoreDone{ID: t.ID, Err: &oplog.ChainError{Device: t.Runs[0].Device, Seq: t.Runs[0].First, Err: oplog.ErrFork}}
+	return StoreDone{ID: t.ID, Err: log.GiveWay(ctx, t.Runs)}
 }
 
 // Writes implements Task.

@@ -13,7 +13,7 @@ import (
 )
 
 // createLetter reads the letter first, because a name that a PDF cannot show needs a web page.
-func (s *screen) createLetter(src pack.LetterSource) {
+func (s *screen) createLetter(src pack.Source) {
 	id, now := s.detail.Arrival, s.desk.Now()
 	var warning string
 	read := func(ctx context.Context) (letter report.Report, err error) {

@@ -41,7 +41,7 @@ func (s *screen) recordActions(d marketplace.ArrivalDetail) (all []*xwidget.Butt
 		if s.journey.Home.State < marketplace.HomeFound || s.needsRoom() {
 			add("Has their own home", s.askOwnHome)
 		}
-		if src, ok := s.data.(pack.LetterSource); ok {
+		if src, ok := s.data.(pack.Source); ok {
 			add("Save letter for an agent or bank", func() { s.createLetter(src) })
 		}
 		add("Merge with a duplicate record", s.chooseDuplicate)

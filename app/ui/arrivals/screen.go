@@ -18,7 +18,6 @@ import (
 // Data is the least that the page can read. It only shows every need if the data also has the store's Roster method.
 type Data interface {
 	Arrivals(ctx context.Context, f marketplace.ArrivalFilter) ([]marketplace.ArrivalRow, error)
-	CountArrivals(ctx context.Context, f marketplace.ArrivalFilter) (int, error)
 }
 
 // GapData is [Data] that also knows what people lack, and who can support them.

@@ -35,7 +35,7 @@ func (s *screen) guestsChoice() fyne.CanvasObject {
 	words := xwidget.NewText(xwidget.Muted, "You can send the guest a page about the room before you confirm the "+
 		"booking. The host never sees the guest’s answer.")
 	buttons := xwidget.Flow(look.Space8)
-	if source, ok := s.data.(pack.RoomPageSource); ok && (len(s.b.MovedGuests) == 0 || s.ownGuest() == s.b.Arrival) {
+	if source, ok := s.data.(pack.Source); ok && (len(s.b.MovedGuests) == 0 || s.ownGuest() == s.b.Arrival) {
 		offer := func(name string, guest marketplace.ID) {
 			buttons.Add(compact("Save page for "+name, func() { s.offerPage(source, guest) }))
 		}
@@ -69,7 +69,7 @@ func (s *screen) guestsChoice() fyne.CanvasObject {
 	return xwidget.VBox(12, words, buttons)
 }
 
-func (s *screen) offerPage(source pack.RoomPageSource, guest marketplace.ID) {
+func (s *screen) offerPage(source pack.Source, guest marketplace.ID) {
 	content := xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Body,
 		"The page shows the photos, description, household, house rules, travel to work and cost, but not the address. "+
 			"Check the page before you send it, in case it shows where the host lives."))
@@ -90,7 +90,7 @@ func (s *screen) offerPage(source pack.RoomPageSource, guest marketplace.ID) {
 	s.desk.Dialog("Save a page for the guest?", content, append(verbs, ui.Verb{Text: "Cancel", Kind: xwidget.Secondary})...)
 }
 
-func (s *screen) savePage(source pack.RoomPageSource, guest marketplace.ID) {
+func (s *screen) savePage(source pack.Source, guest marketplace.ID) {
 	phone, now := s.desk.Setting(ui.SettingPhone), s.desk.Now()
 	name := "room-" + s.b.Dates.From.String() + "-" + guest.String()[:6] + ".html" // a cohort shares the date
 	file := deskwork.File{

@@ -7,7 +7,6 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
@@ -34,10 +33,7 @@ func (f *form) updatePreview() {
 func (f *form) countRooms(proposal *rents.Proposal, latest *ui.Latest, text *xwidget.Text, box *fyne.Container) {
 	mine := f.generation
 	ui.Load(f.s.desk.Work(), latest, func(ctx context.Context) (marketplace.CapPreview, error) {
-		if rooms, ok := f.s.data.(optional.RoomsOver); ok {
-			return rooms.RoomsOver(ctx, proposal.Cap)
-		}
-		return f.s.data.CapPreview(ctx, proposal.Cap.Percent, proposal.Cap.Areas)
+		return f.s.data.RoomsOver(ctx, proposal.Cap)
 	}, func(p marketplace.CapPreview, err error) {
 		if mine != f.generation {
 			return

@@ -21,7 +21,7 @@ import (
 // Data is what the page reads.
 type Data interface {
 	CapPolicies(ctx context.Context) ([]marketplace.CapPolicy, error)
-	CapPreview(ctx context.Context, percent int, areas []marketplace.CapArea) (marketplace.CapPreview, error)
+	RoomsOver(ctx context.Context, next marketplace.SetCap) (marketplace.CapPreview, error)
 }
 
 type screen struct {

@@ -28,8 +28,3 @@ func FeatureLabel(f marketplace.Features) string { return strings.Join(f.Labels(
 
 // IncludedLabels lists what the rent includes, in everyday form.
 func IncludedLabels(v marketplace.Included) []string { return v.Labels() }
-
-// Wanted returns the features and the bathroom that meet an arrival's needs.
-//
-// Deprecated: Use [marketplace.Needs.Wanted].
-func Wanted(n marketplace.Needs) (marketplace.Features, marketplace.Bathroom) { return n.Wanted() }

@@ -111,13 +111,6 @@ func TestHousehold(t *testing.T) {
 	}
 }
 
-func TestEveryNeedThatAListingCanMeetIsAFeature(t *testing.T) {
-	f, b := (marketplace.NeedStepFree | marketplace.NeedQuiet | marketplace.NeedOwnBathroom | marketplace.NeedCouple).Wanted()
-	if f != marketplace.StepFree|marketplace.CouplesWelcome || b != marketplace.BathroomPrivate {
-		t.Errorf("wants %v and %v", f.Labels(), b)
-	}
-}
-
 func TestWords(t *testing.T) {
 	if got := listing.And([]string{"a", "b", "c"}); got != "a, b and c" {
 		t.Error(got)

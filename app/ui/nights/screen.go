@@ -23,6 +23,7 @@ import (
 
 // Data is what the page reads. Help is counted if it is also a [helpcount.Source].
 type Data interface {
+	probable.NightsSource
 	Nights(ctx context.Context, f marketplace.NightsFilter) ([]marketplace.NightsRow, error)
 	Stays(ctx context.Context, f marketplace.NightsFilter) ([]marketplace.Stay, error)
 	Organisations(ctx context.Context) ([]marketplace.OrgRow, error)
@@ -148,7 +149,7 @@ func (s *screen) addUp(ctx context.Context, f marketplace.NightsFilter, by marke
 	if len(whole) > 0 {
 		got.total = whole[0]
 	}
-	if got.caveats, err = probable.ReadNights(ctx, s.data, f); err != nil {
+	if got.caveats, err = s.data.UnrecordedNights(ctx, f); err != nil {
 		return got, err
 	}
 	if len(got.caveats.ByTrust) > 0 || f.GuestOrg != "" {

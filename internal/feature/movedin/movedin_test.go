@@ -221,7 +221,7 @@ func TestRecordingWhetherTheGuestStayed(t *testing.T) {
 	expect.Equal(t, s.Booking(s.id).State, m.StateCancelled)
 
 	s.lead.Do(stayed)
-	expect.Equal(t, m.StaysOf(s.System(), s.Room(s.RoomIDs()[0]), s.Today())[0].Paid, nights(1, 4))
+	expect.Equal(t, markettest.StaysOf(s.System(), s.Room(s.RoomIDs()[0]), s.Today())[0].Paid, nights(1, 4))
 	refuses(s.lead, movedin.Never{Booking: s.id}, m.Refused)
 }
 

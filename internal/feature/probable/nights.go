@@ -43,12 +43,3 @@ func (n Nights) Whose(name func(org string) string) string {
 type NightsSource interface {
 	UnrecordedNights(ctx context.Context, f marketplace.NightsFilter) (Nights, error)
 }
-
-// ReadNights only returns the caveats unless the source is a [NightsSource].
-func ReadNights(ctx context.Context, source any, f marketplace.NightsFilter) (Nights, error) {
-	if src, ok := source.(NightsSource); ok {
-		return src.UnrecordedNights(ctx, f)
-	}
-	caveats, err := report.ReadCaveats(ctx, source, f)
-	return Nights{Caveats: caveats}, err
-}

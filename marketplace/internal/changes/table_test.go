@@ -122,8 +122,8 @@ var roomChanges = []row{
 		lower.Percent, lower.From = 30, s.today()
 		return lower
 	})),
-	change("the host declares a main home", harmless, eachRoom(host, func(s scene) m.DeclareRoom {
-		return m.DeclareRoom{Room: s.listing, Declaration: m.Declaration{Premises: m.MainHome, Consents: true}}
+	change("the host declares a main home", harmless, eachRoom(host, func(s scene) m.ChangeRoom {
+		return m.ChangeRoom{Room: s.listing, Facts: s.roomFacts(), Declared: &m.Declaration{Premises: m.MainHome, Consents: true}}
 	})),
 	change("instant booking is turned on", "- . . . | . . | . . .", eachRoom(host, func(s scene) m.SetInstantRules {
 		return m.SetInstantRules{Room: s.listing, RoomRules: m.RoomRules{On: true}}

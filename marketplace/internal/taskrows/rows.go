@@ -353,12 +353,6 @@ const NextShown = 5
 // MismatchesCounted is where Home stops counting rooms in an unexpected rental area.
 const MismatchesCounted = 500
 
-// Unreadable is a source of tasks that knows why details cannot be read.
-type Unreadable interface {
-	WhyNoAddress(booking marketplace.ID) unreadable.Cause
-	WhyUnreadable(entry marketplace.Ref) unreadable.Cause
-}
-
 // UnheardStop is a stop that the user made, with the leads who are not known to have received it.
 type UnheardStop struct {
 	Subject marketplace.ID

@@ -357,3 +357,11 @@ func (l *Log) StoreBlob(ctx context.Context, blob []byte) error {
 	}
 	return err
 }
+
+// Removals implements replica.Log. No entry removes a device.
+func (*Log) Removals(context.Context) (replica.Removals, error) { return replica.Removals{}, nil }
+
+// GiveWay implements replica.Log. This log never can.
+func (*Log) GiveWay(_ context.Context, theirs []*oplog.Run) error {
+	return &oplog.ChainError{Device: theirs[0].Device, Seq: theirs[0].First, Err: oplog.ErrFork}
+}

@@ -48,15 +48,15 @@ func TestHostYears(t *testing.T) {
 		},
 		{
 			"exactly at the limit",
-			[]marketplace.Stay{stay(nights(april(2026, 6), april(2026, 6)+364), none, 14423)},
-			749996, day(11, 2),
-			[]year{{"2026-27", 749996, 749996, 364, 0}},
+			[]marketplace.Stay{stay(nights(april(2026, 6), day(11, 2)), none, 25000)},
+			0, day(11, 3),
+			[]year{{"2026-27", 750000, 750000, 210, 0}},
 		},
 		{
 			"a penny over the limit",
-			[]marketplace.Stay{stay(nights(april(2026, 6), april(2026, 6)+364), none, 14423)},
-			749995, day(11, 2),
-			[]year{{"2026-27", 749996, 749996, 364, april(2026, 6) + 363}},
+			[]marketplace.Stay{stay(nights(april(2026, 6), day(11, 2)), none, 25000), stay(nights(day(11, 2), day(11, 3)), none, 7)},
+			0, day(11, 3),
+			[]year{{"2026-27", 750001, 750001, 211, day(11, 2)}},
 		},
 		{"two rooms cross the lower limit", []marketplace.Stay{
 			stay(nights(day(11, 2), day(11, 2)+70), none, 25000), stay(none, nights(day(11, 2)+70, day(11, 2)+140), 20000),

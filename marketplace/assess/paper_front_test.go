@@ -41,7 +41,8 @@ func TestANewSystemsPaperIsOnlyAFrontPage(t *testing.T) {
 		"[Suggested: Enter the latest workforce figures in Settle. Not agreed Not agreed]",
 	})
 	expect.Equal(t, r.Sections[2].Paragraphs, []string{"Not yet recorded for these dates: nights, help given by volunteers, " +
-		"support arranged, offers of help, workforce figures, self-assessments, pledges."})
+		"support arranged, offers of help, workforce figures, self-assessments, pledges. " +
+		"Only a coordinator or a recruitment lead can include figures on guest safety."})
 }
 
 func TestHiddenFiguresAreNotCalledUnrecorded(t *testing.T) {

@@ -29,9 +29,6 @@ func (p *Pack) readContacts(ctx context.Context, from directory.Source) error {
 // directoryEvents returns the directory's events in the first weeks, for the calendar. Once a pack has been sent, one
 // that was removed is cancelled.
 func (p *Pack) directoryEvents() (all []event) {
-	if p.directory == nil {
-		return nil
-	}
 	lands, sent := p.Arrival.At.Date(), p.firstTick(marketplace.StepPack) >= 0
 	for _, it := range p.directory.Find(directory.Filter{Category: directory.Event, All: true}) {
 		if it.Past(max(p.Journey.Today, lands)) || it.Date > lands+agendaDays || it.Removed && !sent {

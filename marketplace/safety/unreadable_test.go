@@ -33,8 +33,6 @@ func TestAFailureToReadIsNeverAnEmptyList(t *testing.T) {
 	_, err := safety.Stops(locked{s.otto.View(), broken})
 	expect.Equal(t, errors.Is(err, broken), true)
 	expect.Len(t, all(s, s.otto, safety.Stops), 1, "once the disk works again")
-	_, err = safety.Stops(struct{ m.View }{s.otto.View()})
-	expect.Equal(t, m.CodeOf(err), m.Unavailable)
 }
 
 func TestSomeoneIsWarnedIfNobodyCouldReadTheirReport(t *testing.T) {

@@ -83,7 +83,7 @@ func TestManyCallsToFewPeopleAreNamed(t *testing.T) {
 
 func TestTodayNamesEveryoneUnlessAKindIsLarge(t *testing.T) {
 	landing := func(people int, roles m.Roles) today.Agenda {
-		l := newLead()
+		l := newLead(t)
 		l.roles = roles
 		for i := range people {
 			l.rows.Landings = append(l.rows.Landings, l.lands(fmt.Sprint("Guest ", i), at(0, 12+i)))
@@ -98,7 +98,7 @@ func TestTodayNamesEveryoneUnlessAKindIsLarge(t *testing.T) {
 
 func TestOnlyALineWithATaskForTodayIsUrgent(t *testing.T) {
 	for days, want := range map[int]bool{5: true, 12: false} {
-		l := newLead()
+		l := newLead(t)
 		for range 9 {
 			l.withoutBed("Ada", at(days, 12), m.CauseNone)
 		}

@@ -11,7 +11,7 @@ import (
 
 func TestNoBedComesBeforePaperwork(t *testing.T) {
 	for _, days := range []int{-20, -2, 5, 15} {
-		l := newLead()
+		l := newLead(t)
 		for i := range byte(6) {
 			l.withoutBed("Ada", at(days, 12), m.CauseNone)
 			l.rows.Bookings = append(l.rows.Bookings, taskrows.Booking{
@@ -25,7 +25,7 @@ func TestNoBedComesBeforePaperwork(t *testing.T) {
 }
 
 func TestSomeoneWhoHasJustLandedWithoutABedComesBeforeThoseWhoHaveOne(t *testing.T) {
-	l := newLead()
+	l := newLead(t)
 	ada, ben := l.withoutBed("Ada", at(-1, 12), m.CauseNone), l.withoutBed("Ben", at(0, 22), m.CauseNone)
 	cy := l.lands("Cy", at(0, 14))
 	l.rows.Landings = []taskrows.Landing{cy, ben}
@@ -35,7 +35,7 @@ func TestSomeoneWhoHasJustLandedWithoutABedComesBeforeThoseWhoHaveOne(t *testing
 
 func TestAnUnrecordedArrivalAndItsPickupAreOneTask(t *testing.T) {
 	for state, pickups := range map[m.BookingState]int{m.StateConfirmed: 0, m.StateArrived: 1} {
-		l, ada := newLead(), m.ID{1}
+		l, ada := newLead(t), m.ID{1}
 		l.rows.Bookings = []taskrows.Booking{{Arrival: ada, GuestOrg: "RXX", State: state, Dates: m.Range{From: friday - 5, To: friday + 9}}}
 		l.rows.Pairings = []taskrows.Pairing{{Arrival: ada, Kind: m.OfferPickup, State: m.PairingAccepted, At: at(-5, 9)}}
 		expect.Equal(t, l.agenda(today.Query{Kind: m.TaskFinishPairing}).TotalTasks, pickups)
@@ -49,7 +49,7 @@ func TestSilenceAndACatchUpAreOneTask(t *testing.T) {
 		heard         m.Date
 		silent, steps int
 	}{{"checkin_28", friday - 12, 1, 0}, {"checkin_28", friday, 0, 1}, {"checkin_1", friday - 12, 1, 1}, {"osce_sat", friday - 12, 1, 1}} {
-		l := newLead()
+		l := newLead(t)
 		l.rows.Journeys = []taskrows.Journey{{InCare: true, Journey: &m.Journey{
 			Org: "RXX", Today: friday, Begun: true, Short: true, Contact: m.Contact{Since: c.heard, Until: friday + 60},
 			Steps: []m.PlannedStep{stepDue(c.step, 3)},
@@ -61,7 +61,7 @@ func TestSilenceAndACatchUpAreOneTask(t *testing.T) {
 
 func TestAStayThatEndsWithinAWeekWithNoNextHomeIsForToday(t *testing.T) {
 	for ends, urgent := range map[m.Date]int{friday - 60: 0, friday - 8: 1, friday - 1: 1, friday + 6: 1, friday + 7: 0} {
-		l := newLead()
+		l := newLead(t)
 		l.rows.Journeys = []taskrows.Journey{{InCare: true, Journey: &m.Journey{
 			Org: "RXX", Today: friday, Begun: true, Short: true, StayEnds: ends, MustMoveOn: true,
 			Steps: []m.PlannedStep{{JourneyStep: m.JourneyStep{Key: "next_home"}, Due: friday - 20, Chased: friday - 20}},
@@ -72,7 +72,7 @@ func TestAStayThatEndsWithinAWeekWithNoNextHomeIsForToday(t *testing.T) {
 }
 
 func TestLateChecksComeAfterHomesAndBeforeJourneySteps(t *testing.T) {
-	l := newLead()
+	l := newLead(t)
 	for i, days := range []m.Date{-10, -10, -10, -10, -10, 10} {
 		l.rows.Bookings = append(l.rows.Bookings, taskrows.Booking{
 			Arrival: m.ID{9, byte(i)}, HostOrg: "RXX", State: m.StateArrived, NeedsCheck: true, Dates: m.Range{From: friday + days, To: friday + 28},
@@ -91,7 +91,7 @@ func TestLateChecksComeAfterHomesAndBeforeJourneySteps(t *testing.T) {
 
 func TestALaterMissingBedComesBeforeTodaysLandingWithoutHidingIt(t *testing.T) {
 	for days, named := range map[int]int{-20: 3, 5: 3, 15: 0} {
-		l := newLead()
+		l := newLead(t)
 		for range 6 {
 			l.withoutBed("Ada", at(days, 12), m.CauseNone)
 		}

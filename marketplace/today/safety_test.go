@@ -11,7 +11,7 @@ import (
 )
 
 func TestASafetyIncidentComesBeforeTonightsArrivals(t *testing.T) {
-	l := newLead()
+	l := newLead(t)
 	l.rows.Landings = []taskrows.Landing{l.withoutBed("Ada", at(0, 20), marketplace.CauseNone)}
 	l.rows.Safety.Incidents = []safety.IncidentDue{
 		{Incident: safety.Incident{ID: marketplace.ID{8}, Kind: safety.KindMoney, Title: "Money incident about Olive"}},
@@ -36,7 +36,7 @@ func (*lead) BookingRow(id marketplace.ID) marketplace.BookingRow {
 }
 
 func TestAGuestWhoHasArrivedIsMovedToTheConfirmedRoom(t *testing.T) {
-	l := newLead()
+	l := newLead(t)
 	ada := l.lands("Ada", at(-5, 12))
 	old, next := &marketplace.Booking{ID: marketplace.ID{8}}, marketplace.ID{9}
 	old.ArrivedOn, old.Facts.GuestOrg = at(-5, 12).Date(), "RXX"
@@ -48,7 +48,7 @@ func TestAGuestWhoHasArrivedIsMovedToTheConfirmedRoom(t *testing.T) {
 }
 
 func TestASafetyMoveComesBeforeNewContacts(t *testing.T) {
-	l := newLead()
+	l := newLead(t)
 	ada := l.lands("Ada", at(-5, 12))
 	stay := &marketplace.Booking{ID: marketplace.ID{8}, ArrivedOn: at(-5, 12).Date()}
 	stay.Facts.GuestOrg = "RXX"

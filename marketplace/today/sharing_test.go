@@ -14,7 +14,7 @@ func TestTheSharedFolderHasTasks(t *testing.T) {
 		"folder_problem": {Folder: "Team", FolderProblem: "The folder is full."},
 		"":               {Folder: "Team", FolderAsked: "Team"},
 	} {
-		l, got := newLead(), ""
+		l, got := newLead(t), ""
 		l.rows.Delivery = standing
 		for _, task := range today.AgendaOf(l, &l.rows, today.Query{Limit: 10}).Tasks {
 			got += string(task.Kind)

@@ -26,7 +26,7 @@ func TestARightToRentCheckIsNotLateUntilTheGuestHasMovedIn(t *testing.T) {
 			HostOrg: "RXX", State: marketplace.StateConfirmed, NeedsCheck: true, ArrivedOn: arrivedOn,
 			Dates: marketplace.Range{From: friday, To: friday + 28},
 		}}}
-		a := today.AgendaOf(landlord{newLead()}, &rows, today.Query{Urgent: true, Kind: marketplace.TaskRightToRent, Limit: 1})
+		a := today.AgendaOf(landlord{newLead(t)}, &rows, today.Query{Urgent: true, Kind: marketplace.TaskRightToRent, Limit: 1})
 		expect.Len(t, a.Tasks, 1)
 		expect.Equal(t, a.Tasks[0].Overdue, late)
 	}
@@ -39,6 +39,6 @@ func TestARightToRentCheckOutlastsThePlannedStay(t *testing.T) {
 		rows := taskrows.Rows{Bookings: []taskrows.Booking{{
 			HostOrg: "RXX", State: state, NeedsCheck: true, Dates: marketplace.Range{From: friday - 60, To: friday - 30},
 		}}}
-		expect.Equal(t, today.AgendaOf(landlord{newLead()}, &rows, today.Query{Kind: marketplace.TaskRightToRent}).TotalTasks, want)
+		expect.Equal(t, today.AgendaOf(landlord{newLead(t)}, &rows, today.Query{Kind: marketplace.TaskRightToRent}).TotalTasks, want)
 	}
 }

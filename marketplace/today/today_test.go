@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/today"
 )
 
@@ -27,12 +28,16 @@ type lead struct {
 	entered marketplace.Instant
 	roles   marketplace.Roles
 	lookups int
+	index   marketplace.Index // of a new system
 }
 
 type view struct {
 	marketplace.View
 	roles marketplace.Roles
+	index marketplace.Index
 }
+
+func (v view) Index() marketplace.Index { return v.index }
 
 func (view) Now() time.Time { return at(0, 9).Time() }
 func (v view) Actor() marketplace.Actor {
@@ -47,11 +52,13 @@ func (view) Arrival(marketplace.ID) (*marketplace.Arrival, error) {
 	return nil, marketplace.ErrNotFound
 }
 
-func newLead() *lead {
-	return &lead{people: map[marketplace.ID]marketplace.ArrivalRow{}, roles: marketplace.RoleLead}
+func newLead(t *testing.T) *lead {
+	t.Helper()
+	index := markettest.NewWorld(t).Founder.View().Index()
+	return &lead{people: map[marketplace.ID]marketplace.ArrivalRow{}, roles: marketplace.RoleLead, index: index}
 }
 
-func (l *lead) View() marketplace.View                               { return view{roles: l.roles} }
+func (l *lead) View() marketplace.View                               { return view{roles: l.roles, index: l.index} }
 func (l *lead) Entered(marketplace.ID) marketplace.Instant           { return l.entered }
 func (*lead) OpenCalls() map[marketplace.ID][]marketplace.CallStatus { return nil }
 
@@ -83,7 +90,7 @@ func titles(tasks []marketplace.Task) (all []string) {
 }
 
 func TestAnEarlierTaskDoesNotHideAMissingBed(t *testing.T) {
-	l := newLead()
+	l := newLead(t)
 	ada := l.withoutBed("Ada", at(0, 20), marketplace.CauseNone)
 	l.rows.Landings = []taskrows.Landing{ada}
 	l.rows.Bookings = []taskrows.Booking{{Arrival: ada.Arrival, HostOrg: "RXX", State: marketplace.StateRequested, Deadline: at(0, 12)}}
@@ -91,7 +98,7 @@ func TestAnEarlierTaskDoesNotHideAMissingBed(t *testing.T) {
 }
 
 func TestNoBedWithinAWeekIsForToday(t *testing.T) {
-	l := newLead()
+	l := newLead(t)
 	l.withoutBed("Later", at(7, 12), marketplace.CauseNone)
 	l.withoutBed("Ben", at(5, 12), marketplace.CauseNone)
 	ada := l.withoutBed("Ada", at(6, 12), marketplace.CauseNone)
@@ -102,7 +109,7 @@ func TestNoBedWithinAWeekIsForToday(t *testing.T) {
 }
 
 func TestTodayComesFirstWithEachPersonOnce(t *testing.T) {
-	l := newLead()
+	l := newLead(t)
 	for range 60 {
 		l.withoutBed("Earlier", at(-10, 12), marketplace.CauseNone)
 	}
@@ -148,7 +155,7 @@ func TestNothingIsLateBeforeItWasEntered(t *testing.T) {
 		"not landed":                       {at(0, 10), at(-9, 8), false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			l := newLead()
+			l := newLead(t)
 			l.entered = c.entered
 			l.withoutBed("Ada", c.lands, marketplace.CauseNone)
 			expect.Equal(t, l.agenda(today.Query{Limit: 1}).Tasks[0].Overdue, c.late)
@@ -189,7 +196,7 @@ func TestFirstStepsFollowRolesAndProgress(t *testing.T) {
 }
 
 func TestArrivalsComeStraightAfterMissingBeds(t *testing.T) {
-	l := newLead()
+	l := newLead(t)
 	l.withoutBed("Mo", at(3, 6), marketplace.CauseNone)
 	for i, name := range []string{"Ada", "Ben", "Cy", "Di", "Eve"} {
 		l.rows.Landings = append(l.rows.Landings, l.lands(name, at(0, 12+i)))
@@ -207,7 +214,7 @@ func (l *lead) Booking(marketplace.ID) (*marketplace.Room, *marketplace.Booking)
 }
 
 func TestTheFullListSearchesEveryBookingForNews(t *testing.T) {
-	l := newLead()
+	l := newLead(t)
 	for range 70 {
 		l.rows.Bookings = append(l.rows.Bookings, taskrows.Booking{HostOrg: "RXX", NewsAt: at(0, 8)})
 	}
@@ -217,7 +224,7 @@ func TestTheFullListSearchesEveryBookingForNews(t *testing.T) {
 }
 
 func TestASharedTaskCountsEachRoom(t *testing.T) {
-	l := newLead()
+	l := newLead(t)
 	l.rows.Listings = []taskrows.Listings{{Managed: make([]taskrows.Listing, taskrows.FewListings), ManagedCount: 85}}
 	expect.Equal(t, l.agenda(today.Query{}).Separate, 85)
 }
@@ -232,7 +239,7 @@ func (c caller) OpenCalls() map[marketplace.ID][]marketplace.CallStatus { return
 func (caller) RoomTitle(marketplace.ID) string                          { return "Loft" }
 
 func TestAskingHostsKeepsTheLandingInSight(t *testing.T) {
-	l := newLead()
+	l := newLead(t)
 	ada := l.withoutBed("Ada", at(0, 20), marketplace.CauseNone)
 	l.people[ada.Arrival] = marketplace.ArrivalRow{Arrival: ada.Arrival, Name: "Ada", At: ada.At, Org: "RXX"}
 	request := marketplace.CallRequest{Room: &marketplace.Room{}, Booking: &marketplace.Booking{}}
@@ -252,7 +259,7 @@ func TestAskingHostsKeepsTheLandingInSight(t *testing.T) {
 
 func TestGetStartedNamesOnlyWhatIsMissing(t *testing.T) {
 	for _, c := range [][2]bool{{true, true}, {true, false}, {false, true}} {
-		l := newLead()
+		l := newLead(t)
 		l.rows.Setup.NoPayer, l.rows.Setup.NoOutOfHours = c[0], c[1]
 		said := l.agenda(today.Query{Summary: true}).FirstSteps[0].Detail
 		expect.Equal(t, [2]bool{strings.Contains(said, "who pays"), strings.Contains(said, "out-of-hours")}, c)

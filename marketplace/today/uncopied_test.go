@@ -22,7 +22,7 @@ func TestWorkWithoutACopy(t *testing.T) {
 
 func TestPeopleComeBeforeBackupsUnlessWorkCouldBeLost(t *testing.T) {
 	for since, first := range map[marketplace.Instant]marketplace.TaskKind{at(-1, 9): marketplace.TaskAnswerRequest, at(-8, 9): "check_backups"} {
-		l := newLead()
+		l := newLead(t)
 		l.rows.Uncopied = taskrows.Uncopied{Since: since, Problem: "The folder is missing."}
 		l.rows.Bookings = []taskrows.Booking{{HostOrg: "RXX", State: marketplace.StateRequested, Deadline: at(6, 22)}}
 		expect.Equal(t, l.agenda(today.Query{Limit: 5}).Tasks[0].Kind, first)
@@ -35,7 +35,7 @@ func TestWhatCouldLoseASchemeIsForToday(t *testing.T) {
 		"move_recovery_file": {Recovery: backupplan.Recovery{Path: "key.txt"}, Automatic: true},
 		"check_backups":      {Problem: "Some records are damaged.", Damaged: true},
 	} {
-		l := newLead()
+		l := newLead(t)
 		l.rows.Uncopied = u
 		summary := l.agenda(today.Query{Summary: true})
 		expect.Len(t, summary.First, 1, kind)

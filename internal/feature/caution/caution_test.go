@@ -90,7 +90,8 @@ func TestARequiredApprovalIsOnlyInTheRefusal(t *testing.T) {
 
 func TestASearchThatHasBeenOvertakenIsCheckedFirst(t *testing.T) {
 	s := newScene(t, m.RoleHost)
-	guest, rooms := s.lead.Arrival(), []m.ID{s.host.Room(), s.host.Room()}
+	attic := func(c *m.ListRoom) { c.Words.Title = "Attic" }
+	guest, rooms := s.lead.Arrival(), []m.ID{s.host.Room(), s.host.Room(attic)}
 	s.lead.Do(m.CallHosts{Arrivals: []m.ID{guest}, Nights: s.Stay(35, 28), Rooms: rooms})
 	a, err := s.lead.View().Arrival(guest)
 	expect.NoError(t, err)

@@ -122,6 +122,10 @@ linters:
       - path: app/ui/uitest/
         linters: [revive]
         text: "exported method Desk\\."
+      # And these at marketplace.Index.
+      - path: marketplace/markettest/
+        linters: [revive]
+        text: "exported method Stubs\\."
 
 issues:
   max-issues-per-linter: 0

@@ -185,7 +185,8 @@ func TestFirstStepsFollowRolesAndProgress(t *testing.T) {
 		"skipped":        {marketplace.RoleVolunteer, taskrows.Setup{Hidden: []string{today.HideSetting(today.StepOffer)}}, "[]"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			l := &lead{roles: c.roles, rows: taskrows.Rows{Setup: c.setup}}
+			l := newLead(t)
+			l.roles, l.rows.Setup = c.roles, c.setup
 			var got []marketplace.TaskKind
 			for _, step := range l.agenda(today.Query{Summary: true}).FirstSteps {
 				got = append(got, step.Kind)

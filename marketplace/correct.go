@@ -3,8 +3,6 @@ package marketplace
 import (
 	"cmp"
 	"slices"
-
-	"settle.example/settle/marketplace/internal/storeparts"
 )
 
 // CorrectBooking puts a slip right, all at once or not at all. Zero values stay as they are. It is made of the ordinary
@@ -62,12 +60,10 @@ type correcting struct {
 
 // run first applies any commands that have to come before the correction.
 func (c CorrectBooking) run(v View, first ...Command) (*correcting, error) {
-	if reader, ok := ViewAs[storeparts.Preview[PastView]](v); ok { // a query's view, for a preview
-		_, isDry := ViewAs[dryRun](v)
-		v = reader.WithPast()
-		if isDry {
-			v = dryRun{v}
-		}
+	_, isDry := ViewAs[dryRun](v)
+	v = withPast(v)
+	if isDry {
+		v = dryRun{v}
 	}
 	r, b, err := onSide(v, c.Booking, SideNone)
 	if err != nil {

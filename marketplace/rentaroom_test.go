@@ -48,15 +48,15 @@ func TestHostYears(t *testing.T) {
 		},
 		{
 			"exactly at the limit",
-			[]marketplace.Stay{stay(nights(april(2026, 6), april(2026, 6)+364), none, 14423)},
-			749996, day(11, 2),
-			[]year{{"2026-27", 749996, 749996, 364, 0}},
+			[]marketplace.Stay{stay(nights(april(2026, 6), day(11, 2)), none, 25000)},
+			0, day(11, 3),
+			[]year{{"2026-27", 750000, 750000, 210, 0}},
 		},
 		{
 			"a penny over the limit",
-			[]marketplace.Stay{stay(nights(april(2026, 6), april(2026, 6)+364), none, 14423)},
-			749995, day(11, 2),
-			[]year{{"2026-27", 749996, 749996, 364, april(2026, 6) + 363}},
+			[]marketplace.Stay{stay(nights(april(2026, 6), day(11, 2)), none, 25000), stay(nights(day(11, 2), day(11, 3)), none, 7)},
+			0, day(11, 3),
+			[]year{{"2026-27", 750001, 750001, 211, day(11, 2)}},
 		},
 		{"two rooms cross the lower limit", []marketplace.Stay{
 			stay(nights(day(11, 2), day(11, 2)+70), none, 25000), stay(none, nights(day(11, 2)+70, day(11, 2)+140), 20000),
@@ -69,7 +69,7 @@ func TestHostYears(t *testing.T) {
 		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			got := marketplace.HostYearsOf(c.stays, c.allowance, c.today)
+			got := hostYears(c.stays, c.allowance, c.today)
 			expect.Len(t, got, len(c.want))
 			for i, w := range c.want {
 				g := year{got[i].Year, got[i].Earned, got[i].Expected, got[i].Nights, got[i].CrossesOn}
@@ -93,7 +93,7 @@ func TestHostYearsAddUp(t *testing.T) {
 		for _, s := range all {
 			want += marketplace.Rent(s.Week, s.Paid.Nights()+max(0, s.Planned.Nights()))
 		}
-		for _, y := range marketplace.HostYearsOf(all, marketplace.AllowanceShared, day(11, 2)) {
+		for _, y := range hostYears(all, marketplace.AllowanceShared, day(11, 2)) {
 			got += y.Expected
 			var parts marketplace.Pence
 			for _, p := range y.PerBooking {
@@ -112,20 +112,11 @@ func TestHostYearsAddUp(t *testing.T) {
 	})
 }
 
-func TestAllowanceOf(t *testing.T) {
-	full, shared := marketplace.HomeAdded{Allowance: marketplace.AllowanceFull}, marketplace.HomeAdded{Allowance: marketplace.AllowanceShared}
-	for _, c := range []struct {
-		name  string
-		homes []marketplace.HomeAdded
-		want  marketplace.Pence
-	}{
-		{"no home", nil, 750000},
-		{"one", []marketplace.HomeAdded{full}, 750000},
-		{"shared", []marketplace.HomeAdded{full, shared}, 375000},
-		{"not said", []marketplace.HomeAdded{{}}, 750000},
-	} {
-		if got := marketplace.AllowanceOf(c.homes); got != c.want {
-			t.Errorf("%s: %s, want %s", c.name, got, c.want)
-		}
+// hostYears is for stays in a main home, which somebody else also lets if the allowance is the shared one.
+func hostYears(stays []marketplace.Stay, allowance marketplace.Pence, today marketplace.Date) []marketplace.HostYear {
+	home := &marketplace.Home{}
+	if allowance == marketplace.AllowanceShared {
+		home.Letting = &marketplace.SharedLetting{Days: []marketplace.Range{{From: marketplace.MinDate, To: marketplace.MaxDate}}}
 	}
+	return (&marketplace.Lettings{Homes: []*marketplace.Home{home}, Stays: stays}).Years(today)
 }

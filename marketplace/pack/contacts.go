@@ -14,12 +14,8 @@ import (
 const pageContacts = "Useful contacts and events"
 
 // readContacts chooses only by profession, so that a pack reveals nothing about its reader's faith or health.
-func (p *Pack) readContacts(ctx context.Context, from any) error {
-	source, ok := from.(directory.Source)
-	if !ok {
-		return nil
-	}
-	d, err := source.Directory(ctx, p.Arrival.Org)
+func (p *Pack) readContacts(ctx context.Context, from directory.Source) error {
+	d, err := from.Directory(ctx, p.Arrival.Org)
 	if err == nil {
 		p.contacts = d.Find(directory.Filter{From: max(p.Journey.Today, p.Arrival.At.Date()), Group: p.Arrival.Group})
 		p.directory = d
@@ -33,9 +29,6 @@ func (p *Pack) readContacts(ctx context.Context, from any) error {
 // directoryEvents returns the directory's events in the first weeks, for the calendar. Once a pack has been sent, one
 // that was removed is cancelled.
 func (p *Pack) directoryEvents() (all []event) {
-	if p.directory == nil {
-		return nil
-	}
 	lands, sent := p.Arrival.At.Date(), p.firstTick(marketplace.StepPack) >= 0
 	for _, it := range p.directory.Find(directory.Filter{Category: directory.Event, All: true}) {
 		if it.Past(max(p.Journey.Today, lands)) || it.Date > lands+agendaDays || it.Removed && !sent {

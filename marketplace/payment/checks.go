@@ -2,17 +2,11 @@ package payment
 
 import (
 	"cmp"
-	"context"
 	"slices"
 
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
 )
-
-// viewSource is a source that can say who did what. The store is one.
-type viewSource interface {
-	WithView(ctx context.Context, read func(marketplace.View) error) error
-}
 
 // audit is what finance needs to check a list.
 type audit struct {
@@ -32,7 +26,7 @@ func (m *Month) readAudit(v marketplace.View) (err error) {
 	a, sys := &m.audit, v.System()
 	a.practice = sys.Rehearsal
 	a.formerHosts, a.selfArranged = map[marketplace.ID][]Host{}, map[marketplace.ID]bool{}
-	if a.merges, err = marketplace.MergesOf(v); err != nil {
+	if a.merges, err = v.Index().Merges(); err != nil {
 		return err
 	}
 	a.paidOnOtherList = map[marketplace.ID]marketplace.Pence{}

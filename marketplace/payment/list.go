@@ -142,7 +142,7 @@ func (l List) Decide(v marketplace.View) (drafts []marketplace.Draft, _ error) {
 	if err != nil {
 		return nil, err
 	}
-	if _, reads := marketplace.ViewAs[marketplace.StatementView](v); reads && len(facts.Entries) != l.known {
+	if len(facts.Entries) != l.known {
 		return nil, marketplace.Errorf(marketplace.Changed, "Someone has just exported another list of rent owed. "+
 			"Export this month again, so that nothing is paid twice.")
 	}
@@ -176,13 +176,6 @@ func (l List) hasNewlyMissed() bool {
 type Change struct {
 	Month         marketplace.Date
 	Title, Detail string
-}
-
-// Changes returns the exported months that have changed since, or that 2 computers exported differently. Nights that
-// were still to come at an export are no change. A reader with hidden nights gets none, because the totals would reveal them.
-func (b *Books) Changes() []Change {
-	_, changes := b.Review()
-	return changes
 }
 
 func changesIn(lists []*exported, unexported []marketplace.RentRow) (all []Change) {

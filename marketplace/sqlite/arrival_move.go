@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/moverows"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/written"
 )
@@ -25,20 +24,20 @@ func projectMove(ctx context.Context, t *tx, a *aggregate, arrival *marketplace.
 	return t.exec(ctx, "DELETE FROM arrival_move WHERE arrival = ?", a.id)
 }
 
-// Moved implements moverows.Index.
+// Moved implements marketplace.Index.
 func (x helpIndex) Moved() ([]marketplace.ID, error) {
 	return x.a.ids(x.ctx, "SELECT a.id FROM arrival_move m CROSS JOIN arrival a ON a.arrival = m.arrival ORDER BY a.at, a.id")
 }
 
-// LandingElsewhere implements moverows.Index.
-func (x helpIndex) LandingElsewhere(at []marketplace.Instant) (all []moverows.Landing, _ error) {
+// LandingElsewhere implements marketplace.Index.
+func (x helpIndex) LandingElsewhere(at []marketplace.Instant) (all []marketplace.OtherLanding, _ error) {
 	seconds := make([]int64, len(at)) // JSON would write an instant as text
 	for i := range at {
 		seconds[i] = int64(at[i])
 	}
 	err := x.a.each(x.ctx, `SELECT org, staff_group, airport, at, import_key FROM arrival
 		WHERE at IN (SELECT value FROM json_each(?)) AND NOT closed ORDER BY at, id`, []any{list(seconds)}, func(scan scanner) error {
-		var l moverows.Landing
+		var l marketplace.OtherLanding
 		var key []byte
 		err := scan(&l.Org, &l.Group, &l.Airport, &l.At, &key)
 		if copy(l.Import[:], key); !x.a.actsFor(l.Org) {

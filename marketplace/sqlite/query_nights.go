@@ -9,7 +9,6 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/visibility"
 )
 
@@ -25,7 +24,7 @@ func (s *Store) Nights(ctx context.Context, f marketplace.NightsFilter) ([]marke
 			scope := stayScope{since: f.From, supply: f.By&marketplace.BySupply != 0 || f.Supply != "", away: true}
 			err = a.eachStay(ctx, scope, report.Add)
 		}
-		rows = pageOf(report.Rows(), f.Limit, f.Offset)
+		rows = report.Rows()
 		return err
 	})
 	return rows, err
@@ -65,7 +64,6 @@ func (s *Store) Stays(ctx context.Context, f marketplace.NightsFilter) ([]market
 		slices.SortFunc(stays, func(x, y marketplace.Stay) int {
 			return cmp.Or(cmp.Compare(firstNight(x), firstNight(y)), slices.Compare(x.Booking[:], y.Booking[:]))
 		})
-		stays = pageOf(stays, f.Limit, f.Offset)
 		if f.Unnamed && a.mask == nil { // describing also hides who stayed from someone who is kept from them
 			return nil
 		}
@@ -271,7 +269,7 @@ func (a *asking) fillFromListings(ctx context.Context, imported []marketplace.St
 	for i, s := range imported {
 		byRoom[s.Room] = append(byRoom[s.Room], &imported[i])
 	}
-	rooms, err := helpIndex{ctx, a}.Rooms(safetyrows.RoomFilter{IDs: slices.Collect(maps.Keys(byRoom))})
+	rooms, err := helpIndex{ctx, a}.Rooms(marketplace.RoomSet{IDs: slices.Collect(maps.Keys(byRoom))})
 	for _, r := range rooms {
 		for _, s := range byRoom[r.ID] {
 			s.Supply, s.SupplyUnknown, s.Home, s.HostID = r.Supply, false, r.Home, cmp.Or(s.HostID, r.Host)

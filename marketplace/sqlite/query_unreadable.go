@@ -161,12 +161,12 @@ func (a *asking) countUnreadable(ctx context.Context, booking, host marketplace.
 	return count, err
 }
 
-// WhyUnreadable implements [unreadable.Index].
-func (x helpIndex) WhyUnreadable(entry marketplace.Ref) (unreadable.Cause, error) {
-	return x.a.whyUnreadable(x.ctx, entry)
+func (x helpIndex) IsUnreadable(entry marketplace.Ref) (bool, error) {
+	why, err := x.a.whyUnreadable(x.ctx, entry)
+	return why != 0 && why != unreadable.Expired, err
 }
 
-// WhyNoAddress implements [taskrows.Unreadable].
+// WhyNoAddress implements [today.Source].
 func (s *taskSource) WhyNoAddress(booking marketplace.ID) unreadable.Cause {
 	_, b := s.Booking(booking)
 	if b == nil {
@@ -177,7 +177,7 @@ func (s *taskSource) WhyNoAddress(booking marketplace.ID) unreadable.Cause {
 	return why
 }
 
-// WhyUnreadable implements [taskrows.Unreadable].
+// WhyUnreadable implements [today.Source].
 func (s *taskSource) WhyUnreadable(entry marketplace.Ref) unreadable.Cause {
 	why, err := s.a.whyUnreadable(s.ctx, entry)
 	s.keep(err)

@@ -34,7 +34,6 @@ type Data interface {
 	callform.Source
 	held.Source
 	notice.Source
-	pack.LetterSource
 	pickupform.Data
 	travel.Source
 	Arrivals(ctx context.Context, f marketplace.ArrivalFilter) ([]marketplace.ArrivalRow, error)

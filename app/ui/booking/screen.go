@@ -31,7 +31,7 @@ type Data interface {
 	bookcall.Data
 	coming.Source
 	notice.ConversationSource
-	pack.RoomPageSource
+	pack.Source
 	thanks.Source
 	Thread(ctx context.Context, about marketplace.ID) ([]marketplace.Letter, error)
 	FindRooms(ctx context.Context, s marketplace.RoomSearch) ([]marketplace.RoomHit, error)

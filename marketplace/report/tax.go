@@ -17,18 +17,11 @@ type TaxSource interface {
 	Homes(ctx context.Context) ([]marketplace.HomeRow, error)
 }
 
-// TaxStatement returns a host's income in each tax year, for them to keep. A zero host is the user. It names no guest.
-func TaxStatement(ctx context.Context, source TaxSource, host marketplace.ID, system string, made time.Time) (Report, error) {
-	r, err := TaxStatementWith(ctx, source, host, made, func(marketplace.HostIncome) (string, error) { return NotKnown, nil })
-	r.System = system
-	return r, err
-}
-
 // payerFunc says who pays for a booking's nights in a tax year, or nothing if that is not recorded.
 type payerFunc = func(marketplace.HostIncome) (string, error)
 
-// TaxStatementWith is [TaxStatement] with each stay's payer.
-func TaxStatementWith(ctx context.Context, source TaxSource, host marketplace.ID, made time.Time, payerOf payerFunc) (Report, error) {
+// TaxStatement returns a host's income in each tax year, for them to keep. A zero host is the user. It names no guest.
+func TaxStatement(ctx context.Context, source TaxSource, host marketplace.ID, made time.Time, payerOf payerFunc) (Report, error) {
 	years, err := source.HostYears(ctx, host)
 	if err != nil {
 		return Report{}, err

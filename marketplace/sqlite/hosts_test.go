@@ -113,7 +113,8 @@ Eve Hale,eve@example.org,A spare room,5 New Street,GU2 7XX,90
 		p.moveTo(room.ID)
 		b := p.stay(p.lead)
 		p.equal(b.HostName+"|"+b.Address+"|"+b.Phone, "Nora Field|4 Invented Road, Guildford, GU2 7XX|07700 900101")
-		statement := sure(report.TaxStatement(p.t.Context(), p.founder, room.Owner, "Trial", p.c.now))
+		noPayer := func(m.HostIncome) (string, error) { return "", nil }
+		statement := sure(report.TaxStatement(p.t.Context(), p.founder, room.Owner, p.c.now, noPayer))
 		expect.Equal(p.t, statement.Sections[0].Paragraphs, []string{"Nora Field", room.Address})
 		expect.Contains(p.t, fmt.Sprint(statement), "£360.00")
 		for _, host := range []m.ID{room.Owner, p.person(p.host)} {

@@ -44,7 +44,7 @@ func (p *plan) lacks(s *sqlite.Store, want ...m.Want) {
 }
 
 func (p *plan) tasksOf(s *sqlite.Store, kind m.TaskKind) int {
-	all := append(sure(s.Today(p.t.Context())).Tasks, sure(s.JourneyCounts(p.t.Context()))...)
+	all := append(sure(s.Today(p.t.Context())).Tasks, sure(s.Agenda(p.t.Context(), today.Query{Journeys: true})).Journeys...)
 	return len(slices.DeleteFunc(all, func(t m.Task) bool { return t.Kind != kind }))
 }
 

@@ -19,13 +19,6 @@ func (s *Store) Today(ctx context.Context) (marketplace.Today, error) {
 	return agenda.Today, err
 }
 
-// JourneyCounts returns what Home shows below its tasks, without names: how many newcomers lack something, and for a
-// coordinator each trust's steps that are long late.
-func (s *Store) JourneyCounts(ctx context.Context) ([]marketplace.Task, error) {
-	agenda, err := s.Agenda(ctx, today.Query{Journeys: true})
-	return agenda.Journeys, err
-}
-
 // Agenda returns the user's tasks.
 func (s *Store) Agenda(ctx context.Context, q today.Query) (today.Agenda, error) {
 	return s.agenda(ctx, q, q.Summary)

@@ -21,7 +21,7 @@ type Source interface {
 
 // Read returns a host's statement. A zero host is the user.
 func Read(ctx context.Context, source Source, host marketplace.ID, me marketplace.Me, now time.Time) (report.Report, error) {
-	r, err := report.TaxStatementWith(ctx, source, host, now, func(income marketplace.HostIncome) (string, error) {
+	r, err := report.TaxStatement(ctx, source, host, now, func(income marketplace.HostIncome) (string, error) {
 		stay, err := source.WhoPays(ctx, income.Booking)
 		return payers(stay, income.Dates), err
 	})

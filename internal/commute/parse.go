@@ -3,12 +3,11 @@ package commute
 import (
 	"cmp"
 	"math"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"unicode"
-
-	"settle.example/settle/internal/lazy/regexp"
 )
 
 var (

@@ -2,10 +2,9 @@
 package household
 
 import (
+	"regexp"
 	"slices"
 	"strings"
-
-	"settle.example/settle/internal/lazy/regexp"
 )
 
 // Notes are one line each. Every member's computer has them unencrypted, like a room's description.

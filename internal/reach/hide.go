@@ -1,9 +1,8 @@
 package reach
 
 import (
+	"regexp"
 	"strings"
-
-	"settle.example/settle/internal/lazy/regexp"
 )
 
 // What contact details look like in a text.

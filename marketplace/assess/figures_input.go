@@ -3,10 +3,10 @@ package assess
 import (
 	"cmp"
 	"math"
+	"regexp"
 	"strconv"
 	"strings"
 
-	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/written"

@@ -3,6 +3,7 @@ package intake
 import (
 	"cmp"
 	"context"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -10,7 +11,6 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/feature/resident"
-	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace"
 	helpers "settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/written"

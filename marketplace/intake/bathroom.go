@@ -1,7 +1,8 @@
 package intake
 
 import (
-	"settle.example/settle/internal/lazy/regexp"
+	"regexp"
+
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/written"
 )

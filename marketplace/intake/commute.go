@@ -3,12 +3,12 @@ package intake
 import (
 	"cmp"
 	"maps"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"settle.example/settle/internal/commute"
-	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace"
 )
 

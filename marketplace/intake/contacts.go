@@ -1,10 +1,10 @@
 package intake
 
 import (
+	"regexp"
 	"strings"
 	"unicode"
 
-	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/written"
 )

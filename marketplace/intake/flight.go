@@ -1,10 +1,9 @@
 package intake
 
 import (
+	"regexp"
 	"slices"
 	"strings"
-
-	"settle.example/settle/internal/lazy/regexp"
 )
 
 // oneFlight only allows a space after capitals, as in "BA 118".

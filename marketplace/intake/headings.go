@@ -3,11 +3,11 @@ package intake
 import (
 	_ "embed"
 	"encoding/csv"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
 
-	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace/written"
 )
 

@@ -2,9 +2,8 @@ package intake
 
 import (
 	"net/url"
+	"regexp"
 	"strings"
-
-	"settle.example/settle/internal/lazy/regexp"
 )
 
 // webAddress finds a web address in a text, with or without https://.

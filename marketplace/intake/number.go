@@ -1,10 +1,10 @@
 package intake
 
 import (
+	"regexp"
 	"strconv"
 	"strings"
 
-	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace/intake/internal/spreadsheet"
 	"settle.example/settle/marketplace/written"
 )

@@ -3,10 +3,10 @@ package intake
 import (
 	"cmp"
 	"context"
+	"regexp"
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/internal/reach"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/written"

@@ -1,9 +1,9 @@
 package intake
 
 import (
+	"regexp"
 	"strings"
 
-	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/written"
 )

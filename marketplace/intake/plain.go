@@ -2,10 +2,10 @@ package intake
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace/written"
 )
 

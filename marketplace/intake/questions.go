@@ -2,9 +2,9 @@ package intake
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 
-	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/written"
 )

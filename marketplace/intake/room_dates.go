@@ -3,9 +3,9 @@ package intake
 import (
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 
-	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/written"
 )

@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"maps"
 	"math"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
-	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace/written"
 )
 

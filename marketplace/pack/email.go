@@ -2,9 +2,9 @@ package pack
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 
-	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/internal/orgname"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/layout"

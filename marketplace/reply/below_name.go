@@ -1,10 +1,10 @@
 package reply
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace/internal/mailfile"
 	"settle.example/settle/marketplace/written"
 )

@@ -2,10 +2,9 @@ package reply
 
 import (
 	_ "embed"
+	"regexp"
 	"strings"
 	"sync"
-
-	"settle.example/settle/internal/lazy/regexp"
 )
 
 // Settle keeps no copy of an email, and a stay's dates, sums and names may have changed since it was sent. So unless the

@@ -6,10 +6,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"regexp"
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace/internal/mailfile"
 	"settle.example/settle/marketplace/internal/replylink"
 	"settle.example/settle/marketplace/written"

@@ -3,11 +3,11 @@ package reply
 import (
 	"cmp"
 	"context"
+	"regexp"
 	"slices"
 	"strings"
 
 	"settle.example/settle/internal/feature/thanks"
-	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/mailfile"
 	"settle.example/settle/marketplace/internal/replylink"

@@ -1,12 +1,12 @@
 package reply
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"time"
 	"unicode"
 
-	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace/internal/mailfile"
 	"settle.example/settle/marketplace/written"
 )

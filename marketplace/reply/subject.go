@@ -2,11 +2,11 @@ package reply
 
 import (
 	_ "embed"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
 
-	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace/internal/replylink"
 	"settle.example/settle/marketplace/written"
 )

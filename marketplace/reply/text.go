@@ -2,11 +2,11 @@ package reply
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 
-	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace/internal/mailfile"
 	"settle.example/settle/marketplace/written"
 )

@@ -1,9 +1,8 @@
 package reply
 
 import (
+	"regexp"
 	"strings"
-
-	"settle.example/settle/internal/lazy/regexp"
 )
 
 const onlyThanks = "This seems to be only thanks or agreement, so it does not become a task."

@@ -1,10 +1,10 @@
 package report
 
 import (
+	"regexp"
 	"slices"
 	"testing"
 
-	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/internal/test/expect"
 )
 

@@ -4,10 +4,10 @@ import (
 	_ "embed"
 	"fmt"
 	"html/template"
+	"regexp"
 
 	"golang.org/x/text/language"
 
-	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace/written"
 )
 

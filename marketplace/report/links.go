@@ -2,9 +2,9 @@ package report
 
 import (
 	"net/url"
+	"regexp"
 	"strings"
 
-	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace/internal/mailto"
 )
 

@@ -2,9 +2,8 @@ package report
 
 import (
 	"html/template"
+	"regexp"
 	"strings"
-
-	"settle.example/settle/internal/lazy/regexp"
 )
 
 // phonePattern finds numbers that can be dialled. A UK number has a known length, so that opening hours after it are

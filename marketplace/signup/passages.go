@@ -2,10 +2,10 @@ package signup
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace/internal/mailfile"
 )
 

@@ -1,11 +1,11 @@
 package giveaway
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 
-	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/written"
 )

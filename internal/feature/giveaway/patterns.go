@@ -1,10 +1,10 @@
 package giveaway
 
 import (
+	"regexp"
 	"strings"
 	"unicode"
 
-	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/internal/reach"
 )
 

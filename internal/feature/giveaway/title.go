@@ -1,9 +1,9 @@
 package giveaway
 
 import (
+	"regexp"
 	"strings"
 
-	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace/written"
 )
 

@@ -1,9 +1,8 @@
 package mailfile
 
 import (
+	"regexp"
 	"strings"
-
-	"settle.example/settle/internal/lazy/regexp"
 )
 
 // Spaced compiles a pattern in which a space also matches a line break.

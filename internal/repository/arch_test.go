@@ -76,7 +76,7 @@ var rules = []rule{
 		only: slices.Concat([]string{
 			"std", plural, fit, "~/assets", "~/marketplace/...", "~/sync/oplog", "~/sync/identity",
 			"~/internal/commute", "~/internal/household", "~/internal/filekind", "~/internal/outbox", "~/internal/rename", "~/internal/synced",
-			sqlite, "golang.org/x/sys/...", "golang.org/x/image/...", "golang.org/x/text/...", "github.com/klauspost/compress/...",
+			sqlite, "golang.org/x/sys/...", "golang.org/x/image/...", "golang.org/x/text/...", "github.com/klauspost/compress/...", "github.com/gofrs/flock",
 		}, features(
 			"namedhelp", "backupplan", "caution", "delivery", "diary", "giveaway", "history", "lookup", "movedin", "news", "older", "outing",
 			"probable", "rentpaid", "roomsearch", "roster", "shortage", "support", "waiting",

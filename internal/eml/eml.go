@@ -2,13 +2,12 @@
 package eml
 
 import (
-	"encoding/base64"
-	"fmt"
+	"bytes"
 	"io"
 	"mime"
-	"mime/quotedprintable"
-	"slices"
 	"strings"
+
+	"github.com/emersion/go-message"
 )
 
 // Draft has no sender, date or ID, so that the mail program adds its own.
@@ -25,61 +24,52 @@ type File struct {
 	Content         []byte
 }
 
-const plainText = "text/plain; charset=utf-8"
+// asText stops typed text from starting another header, or from being decoded as an encoded word.
+var asText = strings.NewReplacer("\r", " ", "\n", " ", "=?", "= ?")
 
 // Write writes the draft as an .eml file.
 func (d Draft) Write(w io.Writer) error {
-	head := header("X-Unsent", "1") + header("To", d.To) + header("Reply-To", d.ReplyTo) +
-		header("Subject", mime.QEncoding.Encode("utf-8", d.Subject)) + header("MIME-Version", "1.0")
-	_, err := io.WriteString(w, head+d.content())
-	return err
+	email := d.content()
+	email.Header.Set("MIME-Version", "1.0")
+	email.Header.SetText("Subject", asText.Replace(d.Subject))
+	if d.ReplyTo != "" {
+		email.Header.Set("Reply-To", asText.Replace(d.ReplyTo))
+	}
+	if d.To != "" {
+		email.Header.Set("To", asText.Replace(d.To))
+	}
+	email.Header.Set("X-Unsent", "1") // it must be the first line, and headers are written in reverse order
+	return email.WriteTo(w)
 }
 
-func (d Draft) content() string {
-	text := readablePart(d.Body)
+func (d Draft) content() *message.Entity {
+	text := part("text/plain; charset=utf-8", "quoted-printable", []byte(d.Body))
 	if d.HTML != "" {
-		text = multipart("alternative", "=_settle-text", text, encodedPart("text/html; charset=utf-8", []byte(d.HTML)))
+		text = multipart("alternative", text, part("text/html; charset=utf-8", "base64", []byte(d.HTML)))
 	}
 	if len(d.Files) == 0 {
 		return text
 	}
-	parts := []string{text}
+	parts := []*message.Entity{text}
 	for _, f := range d.Files {
-		disposition := mime.FormatMediaType("attachment", map[string]string{"filename": f.Name})
-		parts = append(parts, header("Content-Disposition", disposition)+encodedPart(f.MediaType, f.Content))
+		file := part(f.MediaType, "base64", f.Content)
+		file.Header.Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": asText.Replace(f.Name)}))
+		parts = append(parts, file)
 	}
-	return multipart("mixed", "=_settle-pack", parts...)
+	return multipart("mixed", parts...)
 }
 
-var oneLine = strings.NewReplacer("\r", " ", "\n", " ")
-
-func header(name, value string) string {
-	if value == "" {
-		return ""
-	}
-	return name + ": " + oneLine.Replace(value) + "\r\n"
+func part(mediaType, encoding string, content []byte) *message.Entity {
+	p := &message.Entity{Body: bytes.NewReader(content)}
+	p.Header.Set("Content-Transfer-Encoding", encoding)
+	p.Header.Set("Content-Type", mediaType)
+	return p
 }
 
-// readablePart cannot contain a boundary, because it never has "=_".
-func readablePart(text string) string {
-	var out strings.Builder
-	body := quotedprintable.NewWriter(&out)
-	_, _ = io.WriteString(body, text) // a Builder cannot fail
-	_ = body.Close()
-	return header("Content-Type", plainText) + header("Content-Transfer-Encoding", "quoted-printable") + "\r\n" + out.String()
-}
-
-// encodedPart cannot contain a boundary, because base64 has no hyphen.
-func encodedPart(mediaType string, content []byte) string {
-	const lineBytes = 57
-	var out strings.Builder
-	for line := range slices.Chunk(content, lineBytes) {
-		out.WriteString(base64.StdEncoding.EncodeToString(line) + "\r\n")
-	}
-	return header("Content-Type", mediaType) + header("Content-Transfer-Encoding", "base64") + "\r\n" + out.String()
-}
-
-func multipart(kind, boundary string, parts ...string) string {
-	divider := "\r\n--" + boundary + "\r\n"
-	return fmt.Sprintf("Content-Type: multipart/%s; boundary=%q\r\n%s%s\r\n--%[2]s--\r\n", kind, boundary, divider, strings.Join(parts, divider))
+// multipart names its boundary, or the library would add one above X-Unsent. Encoded content never contains "=_".
+func multipart(kind string, parts ...*message.Entity) *message.Entity {
+	var header message.Header
+	header.SetContentType("multipart/"+kind, map[string]string{"boundary": "=_settle-" + kind})
+	whole, _ := message.NewMultipart(header, parts) // only a single part can have an unknown encoding
+	return whole
 }

@@ -154,6 +154,8 @@ func TestLimitsApplyWhileReading(t *testing.T) {
 		"links over everything": {
 			rawBook(t, strings.Repeat(rawRow("a", "b"), 20_000)+strings.Repeat(`<hyperlink ref="A1:XFD1048576" r:id="web"/>`, 70_000), ""), "<nil>",
 		},
+		"one endless text":         {rawBook(t, rawRow(strings.Repeat("a", 8<<20)), ""), "too large"},
+		"tags that never end":      {rawBook(t, strings.Repeat("<a>", 2<<20), ""), "damaged"},
 		"one wide line":            {[]byte(strings.Repeat("a,", 4<<20)), "200 columns"},
 		"lines after a stray mark": {[]byte("a,b\n\"" + strings.Repeat("a\n", 4<<20)), "100,000 rows"},
 	} {

@@ -44,8 +44,8 @@ func (l *sheetLinks) read(t *tag) {
 	if !isRange {
 		to = from
 	}
-	a.left, a.top = coordinates([]byte(from))
-	a.right, a.bottom = coordinates([]byte(to))
+	a.left, a.top = coordinates(from)
+	a.right, a.bottom = coordinates(to)
 	l.areas = append(l.areas, a)
 }
 
@@ -53,10 +53,7 @@ var linkFormula = regexp.MustCompile(`(?i)^=?\s*HYPERLINK\(\s*"([^"]+)"\s*[,;)]`
 
 // inFormula returns the address in =HYPERLINK("https://example.org", "Register here").
 func (l *sheetLinks) inFormula(t *tag) string {
-	if len(t.after) < len(`HYPERLINK("")`) || !strings.ContainsRune("Hh= ", rune(t.after[0])) {
-		return ""
-	}
-	if m := linkFormula.FindSubmatch(t.appendText(nil)); m != nil && l.afford(len(m[1])) {
+	if m := linkFormula.FindSubmatch(t.text); m != nil && l.afford(len(m[1])) {
 		return string(m[1])
 	}
 	return ""
@@ -71,7 +68,7 @@ func (s *sheetReader) addLinks(part string) {
 	addresses := map[string]string{}
 	// If that part is damaged, the import says that the cells' texts are not addresses.
 	_ = s.book.scan(folder+"_rels/"+file+".rels", maxStyles, func(t *tag) error {
-		if t.starts("Relationship") && s.links.afford(len(t.raw("Id"))+len(t.raw("Target"))) {
+		if t.starts("Relationship") && s.links.afford(len(t.attr("Id"))+len(t.attr("Target"))) {
 			addresses[t.attr("Id")] = t.attr("Target")
 		}
 		return nil
@@ -85,7 +82,7 @@ func (s *sheetReader) addLinks(part string) {
 			l := &s.lines[i]
 			for column := max(a.left, 1) - 1; column < min(a.right, len(l.Cells)) && s.links.afford(0); column++ {
 				c := l.Markup.Of(column)
-				c.Link = strings.ToValidUTF8(address, "\ufffd")
+				c.Link = address
 				l.Markup.Set(column, c)
 			}
 		}

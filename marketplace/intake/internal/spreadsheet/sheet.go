@@ -34,7 +34,7 @@ type richText struct {
 }
 
 func (r *richText) read(t *tag) {
-	switch string(t.name) {
+	switch t.name {
 	case "r":
 		r.hasFont, r.striking = false, false
 	case "rPr":
@@ -42,15 +42,15 @@ func (r *richText) read(t *tag) {
 	case "strike":
 		r.striking = r.striking || strikes(t)
 	case "rPh": // a guide to pronunciation
-		r.inReading = !t.closes
+		r.inReading = t.opens
 	case "t", "v":
 		switch {
 		case r.inReading || len(r.kept)+len(r.struck) > maxTag:
 		case r.striking:
-			r.struck = t.appendText(r.struck)
+			r.struck = append(r.struck, t.text...)
 		default:
 			leading := !r.hasFont && r.inherited == len(r.kept)
-			if r.kept = t.appendText(r.kept); leading {
+			if r.kept = append(r.kept, t.text...); leading {
 				r.inherited = len(r.kept)
 			}
 		}
@@ -86,7 +86,7 @@ func (c cellText) in(style cellStyle) (string, Strike) {
 			return string(rune(n))
 		})
 	}
-	return strings.TrimSpace(strings.ReplaceAll(strings.ToValidUTF8(c.text, "\ufffd"), "\r\n", "\n")), c.strike
+	return strings.TrimSpace(strings.ReplaceAll(c.text, "\r\n", "\n")), c.strike
 }
 
 // A sheetReader turns the tags of a sheet into lines.
@@ -118,7 +118,7 @@ type mergedCell struct{ column, first, last int }
 var errPreviewed = errors.New("enough of the sheet was read")
 
 func (s *sheetReader) visit(t *tag) error {
-	switch string(t.name) {
+	switch t.name {
 	case "c":
 		if !t.opens {
 			return s.endCell()
@@ -129,7 +129,7 @@ func (s *sheetReader) visit(t *tag) error {
 			return s.endRow()
 		}
 		s.row = Line{Number: max(t.number("r"), s.row.Number+1), Cells: s.row.Cells[:0]}
-		s.row.Hidden, s.column = t.flag("hidden") || string(t.raw("ht")) == "0", 0
+		s.row.Hidden, s.column = t.flag("hidden") || t.attr("ht") == "0", 0
 	case "f":
 		if s.formula = true; t.opens {
 			s.link = s.links.inFormula(t)
@@ -146,8 +146,8 @@ func (s *sheetReader) visit(t *tag) error {
 		}
 	case "mergeCell":
 		from, to, _ := strings.Cut(t.attr("ref"), ":")
-		column, first := coordinates([]byte(from))
-		if _, last := coordinates([]byte(to)); last > first && column > 0 {
+		column, first := coordinates(from)
+		if _, last := coordinates(to); last > first && column > 0 {
 			s.merged = append(s.merged, mergedCell{column - 1, first, last})
 			return s.spend(4 * CellBytes)
 		}
@@ -158,7 +158,7 @@ func (s *sheetReader) visit(t *tag) error {
 }
 
 // coordinates reads a cell's name, such as B7. Both numbers count from 1.
-func coordinates(name []byte) (column, row int) {
+func coordinates(name string) (column, row int) {
 	for _, c := range name[:min(len(name), 12)] {
 		if c >= '0' && c <= '9' {
 			row = row*10 + int(c-'0')
@@ -171,13 +171,10 @@ func coordinates(name []byte) (column, row int) {
 
 func (s *sheetReader) startCell(t *tag) {
 	s.column++
-	if column, _ := coordinates(t.raw("r")); column > 0 {
+	if column, _ := coordinates(t.attr("r")); column > 0 {
 		s.column = column
 	}
-	if t.closes {
-		return
-	}
-	s.cellType, s.style, s.formula, s.link = string(t.raw("t")), cellStyle{}, false, ""
+	s.cellType, s.style, s.formula, s.link = t.attr("t"), cellStyle{}, false, ""
 	if i := t.number("s"); i < len(s.book.styles) {
 		s.style = s.book.styles[i]
 	}

@@ -141,8 +141,8 @@ func (w *Workbook) readStyles(zoneIn func(text string) string) error {
 			return errTooMuchData
 		case t.ends(within):
 			within = ""
-		case !t.closes && (t.starts("numFmts") || t.starts("fonts") || t.starts("cellXfs")):
-			within = string(t.name)
+		case t.starts("numFmts") || t.starts("fonts") || t.starts("cellXfs"):
+			within = t.name
 		case within == "numFmts" && t.starts("numFmt"):
 			formats[t.number("numFmtId")] = parseFormat(t.attr("formatCode"), zoneIn)
 		case within == "fonts" && t.starts("font"):
@@ -160,7 +160,7 @@ func (w *Workbook) readStyles(zoneIn func(text string) string) error {
 	})
 }
 
-func strikes(t *tag) bool { return t.starts("strike") && (t.raw("val") == nil || t.flag("val")) }
+func strikes(t *tag) bool { return t.starts("strike") && (t.attr("val") == "" || t.flag("val")) }
 
 func (w *Workbook) readShared() error {
 	var text richText

@@ -1,7 +1,6 @@
 package spreadsheet
 
 import (
-	"bufio"
 	"cmp"
 	"errors"
 	"slices"
@@ -77,7 +76,7 @@ func notAWorkbook(name string, cause error) error {
 	if _, explained := errors.AsType[*marketplace.Error](cause); explained {
 		return cause
 	}
-	if errors.Is(cause, errTooMuchData) || errors.Is(cause, bufio.ErrTooLong) {
+	if errors.Is(cause, errTooMuchData) {
 		return TooMuchData(name)
 	}
 	e := invalid("%s is damaged or is not an Excel workbook. Save it as .xlsx or CSV and try again.", name)

@@ -1,13 +1,11 @@
 package main
 
 import (
-	"bytes"
-	"encoding/binary"
 	"io"
 	"os"
 	"strings"
-	"unicode/utf16"
 
+	"settle.example/settle/internal/plaintext"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -24,23 +22,8 @@ func (e *env) readTyped(what string) (string, error) {
 	if len(text) == maxTyped {
 		err = marketplace.Errorf(marketplace.Invalid, "Your %s is too long. It must be 4,000 characters or fewer.", what)
 	}
-	return cleanText(text), err
+	return plaintext.Decode(text), err
 }
-
-// cleanText removes a byte-order mark and Windows line ends. PowerShell saves text as UTF-16.
-func cleanText(raw []byte) string {
-	text := string(raw)
-	for _, order := range []binary.ByteOrder{binary.LittleEndian, binary.BigEndian} {
-		if len(raw) >= 2 && len(raw)%2 == 0 && order.Uint16(raw) == byteOrderMark {
-			units := make([]uint16, len(raw)/2)
-			_ = binary.Read(bytes.NewReader(raw), order, units) // the sizes match
-			text = string(utf16.Decode(units))
-		}
-	}
-	return strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(strings.TrimLeft(text, string(byteOrderMark)))
-}
-
-const byteOrderMark = '\uFEFF'
 
 // doTyped runs a command that needs text. It refuses before anything is typed if no text would be accepted.
 func (e *env) doTyped(s *sqlite.Store, what string, command func(text string) marketplace.Command) (marketplace.Receipt, error) {

@@ -2,6 +2,7 @@
 package plaintext
 
 import (
+	"strings"
 	"unicode/utf8"
 
 	"golang.org/x/text/encoding/charmap"
@@ -9,12 +10,21 @@ import (
 	"golang.org/x/text/transform"
 )
 
-// Decode returns the text of a file. Without a byte-order mark it is UTF-8 or, failing that, Windows-1252.
+// Decode returns the text of a file, with lines that end in \n. If the file is not Unicode, it assumes Windows-1252.
 func Decode(file []byte) string {
-	unmarked := unicode.UTF8
+	file = WithoutMark(file)
 	if !utf8.Valid(file) {
-		unmarked = charmap.Windows1252
+		file, _ = charmap.Windows1252.NewDecoder().Bytes(file) // every byte has a character
 	}
-	text, _, _ := transform.Bytes(unicode.BOMOverride(unmarked.NewDecoder()), file) // bad bytes become U+FFFD
-	return string(text)
+	text := strings.TrimLeft(string(file), "\ufeff") // a pipe can add a second mark
+	for _, lineEnd := range []string{"\r\r\n", "\r\n", "\r"} {
+		text = strings.ReplaceAll(text, lineEnd, "\n")
+	}
+	return text
+}
+
+// WithoutMark removes a byte-order mark, and converts marked UTF-16 to UTF-8. It changes no other file.
+func WithoutMark(file []byte) []byte {
+	unmarked, _, _ := transform.Bytes(unicode.BOMOverride(transform.Nop), file) // bad UTF-16 becomes U+FFFD
+	return unmarked
 }

@@ -1,6 +1,7 @@
 package intake_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -10,35 +11,75 @@ import (
 	"golang.org/x/text/encoding/simplifiedchinese"
 	"golang.org/x/text/encoding/unicode"
 
-	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/internal/test/expect"
 )
 
-// TestOtherCodePages reads lists in unmarked code pages. Those that can be detected are refused with advice.
-func TestOtherCodePages(t *testing.T) {
-	for name, c := range map[string]struct {
-		in      encoding.Encoding
-		people  string
-		refused bool
-	}{
-		"Western Europe": {charmap.Windows1252, "José Núñez;Zoë O’Brien;Siân Rees;Åse Ødegård;Þóra Sigurðardóttir;£425 pcm;£pw;20 m²", false},
-		"Poland":         {charmap.Windows1250, "Tomasz Żak;Łukasz Wąs", true},
-		"Ukraine":        {charmap.Windows1251, "Олена Коваль;Іван Петренко", true},
-		"Greece":         {charmap.Windows1253, "Νίκος Παππάς", true},
-		"Arabic":         {charmap.Windows1256, "محمد علي", true},
-		"China":          {simplifiedchinese.GBK, "王小明;李娜", true},
-		"Japan":          {japanese.ShiftJIS, "山田太郎", true},
-		"UTF-16":         {unicode.UTF16(unicode.LittleEndian, unicode.UseBOM), "Олена Коваль", false},
-		"DOS":            {charmap.CodePage850, "José Núñez", true},
+const saveAgain = "Save the original list as .xlsx or “CSV UTF-8”"
+
+func savedAs(t *testing.T, in encoding.Encoding, text string) []byte {
+	t.Helper()
+	file, err := in.NewEncoder().Bytes([]byte(text))
+	expect.NoError(t, err)
+	return file
+}
+
+func listOfNames(names ...string) string {
+	return "Name,Landing date\n" + strings.Join(names, ",14/03/2027\n") + ",14/03/2027\n"
+}
+
+func TestANameInAnotherCodePageIsRejected(t *testing.T) {
+	o := newOffice(t)
+	for in, names := range map[encoding.Encoding]string{
+		charmap.Macintosh: "José Rizal;Léa Roux;Émile Roy;Maria Peña;Ramón Cruz;Raúl Vega;Zoë Hart;Noël Hart;Siân Rees;Ana Müller;" +
+			"Björn Berg;François Roy;Hélène Roy;Benoît Roy;Jérôme Roy;João Silva;Tomás Cruz;Una O’Brien;Søren Dahl;Pär Lund",
+		charmap.Windows1250:   "Tomasz Żak;Łukasz Wąs",
+		charmap.Windows1251:   "Олена Коваль",
+		charmap.Windows1253:   "Νίκος Παππάς",
+		charmap.Windows1256:   "محمد علي",
+		charmap.CodePage850:   "José Núñez",
+		simplifiedchinese.GBK: "王小明;李娜",
+		japanese.ShiftJIS:     "山田太郎",
 	} {
-		t.Run(name, func(t *testing.T) {
-			text, err := c.in.NewEncoder().String("Name,Landing date\n" + strings.ReplaceAll(c.people, ";", ",14/03/2027\n") + ",14/03/2027\n")
-			if err != nil {
-				t.Fatal(err)
-			}
-			_, err = intake.ReadList("list.csv", []byte(text), "", intake.ArrivalColumns)
-			if refused := err != nil && strings.Contains(err.Error(), "CSV UTF-8"); refused != c.refused {
-				t.Errorf("it answered %v", err)
-			}
-		})
+		for name := range strings.SplitSeq(names, ";") {
+			imported, said := o.outcome(t, "arrivals", savedAs(t, in, listOfNames("Ada Osei", name)))
+			expect.Equal(t, imported, []string{"Ada+Osei 2027-03-14 12:00"}, name)
+			expect.Contains(t, said, saveAgain, name)
+		}
+	}
+}
+
+func TestNamesFromWindowsAreKept(t *testing.T) {
+	names := strings.Split("José Núñez;Zoë O’Brien;Siân Rees;Åse Ødegård;Þóra Sigurðardóttir;Dušan Žagar;Miloš Hrštic;Ann Lebœuf;"+
+		"Sa’id Isma‘il;Grace Ndung’u;JOÃO SIMÕES;Una Ní hÓgáin;Ann “Annie” Lee;Ann ‘Bel’ Roy;Eve Cole–Hart;Ada\u00a0Osei", ";")
+	o, list := newOffice(t), listOfNames(names...)
+	want, _ := o.outcome(t, "arrivals", []byte(list))
+	expect.Len(t, want, len(names))
+	got, said := o.outcome(t, "arrivals", savedAs(t, charmap.Windows1252, list))
+	expect.Equal(t, got, want)
+	expect.Contains(t, said, "Check the spelling of “José”, “Núñez”, “Zoë”.")
+	got, said = o.outcome(t, "arrivals", savedAs(t, unicode.UTF16(unicode.LittleEndian, unicode.UseBOM), list))
+	expect.Equal(t, got, want)
+	expect.Lacks(t, said, "Check the spelling")
+}
+
+func TestADoubtfulNameIsQuotedOrRejectedWithTheOthers(t *testing.T) {
+	o := newOffice(t)
+	_, said := o.outcome(t, "arrivals", savedAs(t, charmap.Macintosh, listOfNames("María Cruz")))
+	expect.Contains(t, said, "Check the spelling of “Mar’a”. If any letters are wrong, save the file as .xlsx or “CSV UTF-8”.")
+	imported, said := o.outcome(t, "arrivals", savedAs(t, charmap.Macintosh, listOfNames("María Cruz", "José Rizal")))
+	expect.Len(t, imported, 0)
+	expect.Contains(t, said, "2 rows (for example, line 2): The name “Mar’a Cruz” may be wrong")
+}
+
+func TestHostsVolunteersAndManagersAreNotGarbledEither(t *testing.T) {
+	o := newOffice(t)
+	for kind, list := range map[string]string{
+		"rooms":    "Host name,Host email,Postcode,Weekly rent\n%s,zoe@example.org,GU2,90\n",
+		"offers":   "Name,Kind\n%s,Buddy\n",
+		"arrivals": "Name,Landing date,Manager\nAda Osei,14/03/2027,%s\n",
+	} {
+		imported, said := o.outcome(t, kind, savedAs(t, charmap.Macintosh, fmt.Sprintf(list, "Zoë Müller")))
+		expect.Len(t, imported, 0, kind)
+		expect.Contains(t, said, saveAgain, kind)
 	}
 }

@@ -338,6 +338,7 @@ func (p *Plan) screen() []*Row {
 		}
 		rows = append(rows, r)
 	}
+	p.rejectGarbledNames(rows)
 	unwanted := len(p.LeftOut)
 	p.Marked, p.LeftOut = unwanted+len(included), append(p.LeftOut, p.table.LeftOut...)
 	if marksUnknown {

@@ -192,8 +192,8 @@ func asText(t *testing.T, r *rand.Rand, rows [][]any) []byte {
 	}
 	w.Flush()
 	text := b.String()
-	in := oneOf[encoding.Encoding](r, unicode.UTF8, unicode.UTF8BOM, unicode.UTF16(unicode.LittleEndian, unicode.UseBOM), charmap.Windows1252, charmap.Macintosh)
-	if in == charmap.Macintosh {
+	in := oneOf[encoding.Encoding](r, unicode.UTF8, unicode.UTF8BOM, unicode.UTF16(unicode.LittleEndian, unicode.UseBOM), charmap.Windows1252)
+	if r.IntN(5) == 0 {
 		text = strings.NewReplacer("\r\n", "\r", "\n", "\r").Replace(text)
 	}
 	data, err := in.NewEncoder().Bytes([]byte(text))

@@ -2,13 +2,14 @@ package intake
 
 import (
 	"bytes"
-	"errors"
 	"io"
 	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
+	"unicode/utf8"
 
+	"settle.example/settle/internal/plaintext"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/intake/internal/spreadsheet"
@@ -44,6 +45,8 @@ type Table struct {
 	hidden    []bool   // by column
 	warnings  []string // about how the file was decoded
 
+	assumedWindows bool // the file is not Unicode, so its accents may be wrong
+
 	offers map[int]signup.Row // of emails, by line
 	quotes []string           // the warnings that give their other words
 }
@@ -70,7 +73,7 @@ type LeftOut struct {
 	Why  string // as "is a total"
 }
 
-// Read parses a file as CSV (UTF-8, UTF-16, Windows-1252 or Mac Roman, with comma, semicolon or tab) or XLSX, detected by content.
+// Read parses a file as CSV (UTF-8, UTF-16 or Windows-1252, with comma, semicolon or tab) or XLSX, detected by content.
 // The table may be anywhere in it. From a workbook it reads the named sheet or, without a name, the one with the most
 // known headings. Other files fail with ErrInvalid.
 func Read(name string, data []byte, sheet string) (*Table, error) {
@@ -106,29 +109,28 @@ func ReadList(name string, data []byte, sheet string, columns []Column) (*Table,
 	case bytes.HasPrefix(data, []byte("%PDF")):
 		return nil, invalid("%s is a PDF. Ask for the original spreadsheet as .xlsx or CSV.", name)
 	}
-	text, assumed, err := spreadsheet.Decode(data)
-	if other, ok := errors.AsType[spreadsheet.OtherCodePage](err); ok {
-		return nil, invalid("%s is saved in a text format that Settle cannot read correctly. Names would look like “%s”. "+
-			"Save the file as .xlsx or “CSV UTF-8” and try again.", name, short(string(other)))
+	return f.readText(plaintext.WithoutMark(data), columns)
+}
+
+func (f *finder) readText(data []byte, columns []Column) (*Table, error) {
+	if bytes.IndexByte(data, 0) >= 0 {
+		return nil, invalid("%s is not a type of file that Settle can read. Save it as CSV (UTF-8) or .xlsx, and try again.", f.name)
 	}
-	if err != nil {
-		return nil, invalid("%s is not a type of file that Settle can read. Save it as CSV (UTF-8) or .xlsx, and try again.", name)
+	t, text := &Table{Name: f.name, assumedWindows: !utf8.Valid(data)}, plaintext.Decode(data)
+	if t.assumedWindows {
+		t.warnings = spellingToCheck(text)
 	}
-	t, decoded := &Table{Name: name}, string(text)
-	if assumed != "" {
-		t.warnings = spreadsheet.EncodingWarning(decoded, assumed)
-	}
-	if signup.IsEmail(decoded) {
-		if err := t.readEmails(decoded, columns); err != nil {
+	if signup.IsEmail(text) {
+		if err := t.readEmails(text, columns); err != nil {
 			return nil, err
 		}
 		return t, nil
 	}
-	if markupLanguage.Match(text[:min(len(text), 1024)]) {
+	if markupLanguage.MatchString(text[:min(len(text), 1024)]) {
 		return nil, invalid("%s is not a spreadsheet. It may be a web page or an XML file. "+
-			"Open it in Excel, save it as .xlsx or CSV and try again.", name)
+			"Open it in Excel, save it as .xlsx or CSV and try again.", f.name)
 	}
-	read, err := spreadsheet.ReadCSV(name, decoded, looksLikeData)
+	read, err := spreadsheet.ReadCSV(f.name, text, looksLikeData)
 	if err == nil {
 		err = f.fill(t, read)
 	}

@@ -7,7 +7,6 @@ package reply
 
 import (
 	"bytes"
-	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -17,8 +16,7 @@ import (
 	"strings"
 	"time"
 
-	"golang.org/x/text/encoding/unicode"
-
+	"settle.example/settle/internal/plaintext"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/mailfile"
@@ -146,7 +144,7 @@ func (m *Mail) parse(name string, data []byte) (found []Message, problems []stri
 	case bytes.HasPrefix(data, []byte("PK\x03\x04")):
 		return nil, nil, refusal("is a workbook or zip file. Save the workbook as CSV, or extract the emails from the zip file.")
 	}
-	if data, err = withoutMark(data); err != nil {
+	if data = plaintext.WithoutMark(data); bytes.IndexByte(data, 0) >= 0 { // a saved email names its own character set
 		return nil, nil, refusal("is damaged, or is not an email or a CSV file. Save it again.")
 	}
 	if data = bytes.TrimLeft(data, "\r\n"); len(bytes.TrimSpace(data)) == 0 {
@@ -159,7 +157,7 @@ func (m *Mail) parse(name string, data []byte) (found []Message, problems []stri
 		_, data, _ = bytes.Cut(data, []byte("\n"))
 	}
 	if bytes.HasPrefix(data, []byte("From:")) && len(data) < maxPasted {
-		text := mailfile.UTF8(data)
+		text := plaintext.Decode(data)
 		if at := copiedHeader.FindStringIndex(text); at != nil && at[0] == 0 {
 			return readPasted(name, text), nil, nil
 		}
@@ -169,7 +167,7 @@ func (m *Mail) parse(name string, data []byte) (found []Message, problems []stri
 		found, err = readSaved(name, data)
 		return found, nil, err
 	}
-	text := mailfile.UTF8(data)
+	text := plaintext.Decode(data)
 	if found, problems, err = readRows(name, text, m.Columns); err != nil && len(text) <= mailfile.MaxText && signup.IsEmail(text) {
 		return []Message{{Source: name, Body: text}}, nil, nil
 	}
@@ -223,17 +221,6 @@ func readPasted(name, text string) (found []Message) {
 		found = append(found, m)
 	}
 	return found
-}
-
-// withoutMark removes a byte-order mark, and converts from UTF-16.
-func withoutMark(data []byte) (_ []byte, err error) {
-	if bytes.HasPrefix(data, []byte("\xff\xfe")) || bytes.HasPrefix(data, []byte("\xfe\xff")) {
-		data, err = unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewDecoder().Bytes(data)
-	}
-	if bytes.IndexByte(data, 0) >= 0 {
-		err = errors.New("not text")
-	}
-	return bytes.TrimPrefix(data, []byte("\xef\xbb\xbf")), err
 }
 
 // withoutRepeats lists a file or a pasted row once, however often it was added.

@@ -7,6 +7,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"settle.example/settle/internal/plaintext"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/mailfile"
 )
@@ -112,7 +113,7 @@ type Line struct {
 
 // Read finds the offers in pasted emails, or in a saved .eml file. An offer that appears twice counts once.
 func Read(text string) (a Answers, _ error) {
-	if text = mailfile.UTF8([]byte(messageText(text))); len(text) > maxText {
+	if text = plaintext.Decode([]byte(messageText(text))); len(text) > maxText {
 		return a, invalid("This text is too long to read as emails. Paste fewer emails at a time.")
 	}
 	lines := strings.Split(strings.ReplaceAll(text, "\u2028", "\n"), "\n")

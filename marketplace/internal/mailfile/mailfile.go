@@ -6,9 +6,6 @@ import (
 	"regexp"
 	"strings"
 	"time"
-	"unicode/utf8"
-
-	"golang.org/x/text/encoding/charmap"
 )
 
 // Limits on one file, including the emails that are attached to it.
@@ -123,16 +120,6 @@ func Text(data []byte) (string, error) {
 		texts = append(texts, Closed(e.Body, e.Address))
 	}
 	return strings.Join(texts, "\n"), err
-}
-
-var lineEnds = strings.NewReplacer("\r\r\n", "\n", "\r\n", "\n", "\r", "\n")
-
-// UTF8 treats text that is not UTF-8 as Windows-1252, and makes its line ends alike.
-func UTF8(data []byte) string {
-	if !utf8.Valid(data) {
-		data, _ = charmap.Windows1252.NewDecoder().Bytes(data) // every byte has a character
-	}
-	return lineEnds.Replace(string(data))
 }
 
 var anAddress = regexp.MustCompile(`(?:mailto:)?([^\s<>\[\]()",;:]+@[^\s<>\[\]()",;]+)`)

@@ -12,6 +12,8 @@ import (
 	_ "github.com/emersion/go-message/charset" // the character sets that mail programs use
 	"github.com/emersion/go-message/mail"
 	"golang.org/x/net/html"
+
+	"settle.example/settle/internal/plaintext"
 )
 
 func (r *reader) mime(data []byte, depth int) error {
@@ -133,7 +135,7 @@ func (r *reader) leaf(e *Email, entity *message.Entity, depth int) (string, erro
 		e.Partial = true
 		return "", r.file(data, depth+1)
 	}
-	text := UTF8([]byte(r.limited(e, string(data))))
+	text := plaintext.Decode([]byte(r.limited(e, string(data))))
 	if isStatus {
 		e.Failed += " " + strings.Join(recipient.FindAllString(text, maxParts), " ")
 		e.Bounced, text = failed.MatchString(text) || !delivered.MatchString(text), ""

@@ -9,12 +9,9 @@ import (
 // separators are those that a text file may have, the more usual first.
 const separators = ",;\t|"
 
-// ReadCSV splits a text into lines of cells. isData says whether a cell is a value rather than a heading, which helps to
-// tell a stray quotation mark from a cell of several lines.
+// ReadCSV splits a text, whose lines end in \n, into lines of cells. isData says whether a cell is a value rather than a
+// heading, which helps to tell a stray quotation mark from a cell of several lines.
 func ReadCSV(name, text string, isData func(cell string) bool) (*Contents, error) {
-	for _, lineEnd := range []string{"\r\r\n", "\r\n", "\r"} {
-		text = strings.ReplaceAll(text, lineEnd, "\n")
-	}
 	r := csvReader{rest: strings.TrimSuffix(text, "\x1a"), isData: isData}
 	if r.readDeclaration(); r.separator == "" {
 		r.separator = separatorOf(r.rest, isData)

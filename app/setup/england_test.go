@@ -45,7 +45,7 @@ func viewOf(t *testing.T, s *sqlite.Store) *assets.Reference {
 // importRooms takes rows of reference, organisation, postcode and weekly rent.
 func importRooms(t *testing.T, s *sqlite.Store, rows ...string) (*intake.Plan, []marketplace.RoomRow) {
 	t.Helper()
-	table, err := intake.Read("rooms.csv", []byte("ref,host_org,outcode,rent_week_gbp\n"+strings.Join(rows, "\n")), "")
+	table, err := intake.ReadList("rooms.csv", []byte("ref,host_org,outcode,rent_week_gbp\n"+strings.Join(rows, "\n")), "", nil)
 	expect.NoError(t, err)
 	options := intake.RoomsBy(viewOf(t, s))
 	options.All = map[string]string{intake.AskSupply: "home"}

@@ -113,7 +113,7 @@ func TestImportArrivalsFromAWorkbook(t *testing.T) {
 		[]any{19, "Siân", "Staff nurse", "RA2", 46363, 28},
 		[]any{20, "Ola", "Staff nurse", "nowhere", days, 28},
 	)
-	table, err := intake.Read("cohort.xlsx", data, "Cohort")
+	table, err := intake.ReadList("cohort.xlsx", data, "Cohort", nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -89,7 +89,7 @@ func TestCellsReadAsExcelizeShowsThem(t *testing.T) {
 		}
 		var file bytes.Buffer
 		expect.NoError(t, book.Write(&file))
-		table, err := intake.Read("list", file.Bytes(), "")
+		table, err := intake.ReadList("list", file.Bytes(), "", nil)
 		expect.NoError(t, err)
 		shown, err := book.GetRows(sheet)
 		expect.NoError(t, err)

@@ -70,7 +70,7 @@ func TestNumbersAreReadAsAWorkbookShowsThem(t *testing.T) {
 		look(t, f, "Sheet1", "D2", "D3", "hh:mm")
 		look(t, f, "Sheet1", "E2", "E3", `0" weeks"`)
 	})
-	table, err := intake.Read("cohort.xlsx", data, "")
+	table, err := intake.ReadList("cohort.xlsx", data, "", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -114,7 +114,7 @@ func TestAMergedCellHoldsForAllItsRows(t *testing.T) {
 			}
 		}
 	})
-	table, err := intake.Read("cohort.xlsx", data, "")
+	table, err := intake.ReadList("cohort.xlsx", data, "", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -127,7 +127,7 @@ func TestAMergedCellHoldsForAllItsRows(t *testing.T) {
 
 func TestTooManyRowsAreRefusedBeforeTheyAreParsed(t *testing.T) {
 	const want = "This list has more than 100,000 rows. Split it, or delete any formulas below the last row."
-	_, err := intake.Read("x.csv", []byte("Name,Landing\n"+strings.Repeat("Ada,2027-01-14\n", 180_000)), "")
+	_, err := intake.ReadList("x.csv", []byte("Name,Landing\n"+strings.Repeat("Ada,2027-01-14\n", 180_000)), "", nil)
 	if err == nil || err.Error() != want {
 		t.Errorf("it says %v", err)
 	}
@@ -200,7 +200,7 @@ func FuzzFind(f *testing.F) {
 	f.Add("sep=|\n|a||b\n1|2|3|4\n\"\n")
 	f.Add(",,Arrival,,\nName,Role,Date,Time,\nAda,Nurse,14/1/27,2035,x\nTotal,1")
 	f.Fuzz(func(t *testing.T, text string) {
-		table, err := intake.Read("x.csv", []byte(text), "")
+		table, err := intake.ReadList("x.csv", []byte(text), "", nil)
 		if err != nil {
 			return
 		}
@@ -229,7 +229,7 @@ func TestDatesNotFreeBeneathANote(t *testing.T) {
 		"days as bare numbers": "ref,from,to\nQ1,46360,46365\n",
 	} {
 		t.Run(name, func(t *testing.T) {
-			dates, err := intake.Read("dates.csv", []byte(text), "")
+			dates, err := intake.ReadList("dates.csv", []byte(text), "", nil)
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -26,7 +26,7 @@ func (s store) Do(ctx context.Context, c marketplace.Command) (marketplace.Recei
 
 func read(t testing.TB, text string) *intake.Table {
 	t.Helper()
-	table, err := intake.Read("rooms.csv", []byte(text), "")
+	table, err := intake.ReadList("rooms.csv", []byte(text), "", nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -56,7 +56,7 @@ func TestReadText(t *testing.T) {
 	}
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
-			table, err := intake.Read("people.csv", c.data, "")
+			table, err := intake.ReadList("people.csv", c.data, "", nil)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -69,7 +69,7 @@ func TestReadText(t *testing.T) {
 }
 
 func TestReadTellsLines(t *testing.T) {
-	table, err := intake.Read("x.csv", []byte("# one\n\na,b\n1,2\n\n\"x\ny\",3\n4\n1,2,3\n"), "")
+	table, err := intake.ReadList("x.csv", []byte("# one\n\na,b\n1,2\n\n\"x\ny\",3\n4\n1,2,3\n"), "", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -107,7 +107,7 @@ func TestReadRefuses(t *testing.T) {
 	}
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
-			_, err := intake.Read("/home/someone/people.csv", c.data, "")
+			_, err := intake.ReadList("/home/someone/people.csv", c.data, "", nil)
 			if err == nil || err.Error() != c.want || marketplace.CodeOf(err) != marketplace.Invalid {
 				t.Errorf("it says %v", err)
 			}
@@ -116,7 +116,7 @@ func TestReadRefuses(t *testing.T) {
 }
 
 func TestReadLongCell(t *testing.T) {
-	table, err := intake.Read("x.csv", []byte("a,b\n1,\""+strings.Repeat("é", intake.MaxCell+1)+"\"\n2,3\n"), "")
+	table, err := intake.ReadList("x.csv", []byte("a,b\n1,\""+strings.Repeat("é", intake.MaxCell+1)+"\"\n2,3\n"), "", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -129,7 +129,7 @@ func TestReadLongCell(t *testing.T) {
 }
 
 func TestReadFileThatIsNotThere(t *testing.T) {
-	_, err := intake.ReadFile(t.TempDir()+"/rooms.csv", "")
+	_, err := intake.ReadListFile(t.TempDir()+"/rooms.csv", "", nil)
 	if want := "rooms.csv cannot be opened. Check that the file exists and is not open in another program."; err == nil || err.Error() != want {
 		t.Errorf("it says %v", err)
 	}
@@ -159,11 +159,7 @@ func workbook(t testing.TB, sheet string, rows ...[]any) []byte {
 
 func TestReadWorkbook(t *testing.T) {
 	data := workbook(t, "Nurses", []any{"# autumn"}, []any{}, []any{"ref", "nights", "note"}, []any{"A1", 28, nil}, []any{}, []any{"A2", 14.5, "Jesús"})
-	names, err := intake.Sheets("people.xlsx", data)
-	if err != nil || !slices.Equal(names, []string{"Sheet1", "Nurses"}) {
-		t.Fatalf("the sheets are %q, %v", names, err)
-	}
-	table, err := intake.Read("people.xlsx", data, "Nurses")
+	table, err := intake.ReadList("people.xlsx", data, "Nurses", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -171,10 +167,10 @@ func TestReadWorkbook(t *testing.T) {
 	expect.Equal(t, table.Rows[1].Line, 6)
 	expect.Equal(t, table.Rows[0].Cells, []string{"A1", "28", ""})
 	expect.Equal(t, table.Rows[1].Cells, []string{"A2", "14.5", "Jesús"})
-	first, err := intake.Read("people.xlsx", data, "")
+	first, err := intake.ReadList("people.xlsx", data, "", nil)
 	expect.NoError(t, err)
 	expect.Equal(t, first.Sheet, "Nurses")
-	_, err = intake.Read("people.xlsx", data, "Doctors")
+	_, err = intake.ReadList("people.xlsx", data, "Doctors", nil)
 	if want := `people.xlsx has no sheet called "Doctors". The sheets are: Sheet1, Nurses.`; err == nil || err.Error() != want {
 		t.Errorf("it says %v", err)
 	}
@@ -194,7 +190,7 @@ func TestMap(t *testing.T) {
 	}
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
-			table, err := intake.Read("x.csv", []byte(c.header+"\n1\n"), "")
+			table, err := intake.ReadList("x.csv", []byte(c.header+"\n1\n"), "", nil)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -207,7 +203,7 @@ func TestMap(t *testing.T) {
 }
 
 func TestMissingColumn(t *testing.T) {
-	table, err := intake.Read("rooms.csv", latin1(t, "\u00e9tage;ref;outcode;rental_area\n1;2;GU2;4\n"), "")
+	table, err := intake.ReadList("rooms.csv", latin1(t, "\u00e9tage;ref;outcode;rental_area\n1;2;GU2;4\n"), "", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -241,7 +237,7 @@ func FuzzReadWorkbook(f *testing.F) {
 
 // fuzzRead: whatever the bytes, there is a table within bounds or a sentence.
 func fuzzRead(t *testing.T, data []byte) {
-	table, err := intake.Read("x", data, "")
+	table, err := intake.ReadList("x", data, "", nil)
 	if err != nil {
 		if marketplace.CodeOf(err) != marketplace.Invalid {
 			t.Fatalf("it fails with %v", err)

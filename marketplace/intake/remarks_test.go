@@ -14,7 +14,7 @@ func TestColumnsThatWereUsedAreNotCalledUnread(t *testing.T) {
 		"Postcode: GU2 7XX\nWeekly rent: 90.00\nSubmitted: 4 December 2026 09:30:00\nEnd of offer for Settle\n"
 	for _, text := range []string{email, stamped + "02/12/2026 10:00," + omar + "07700 900002,Buddy"} {
 		o := newOffice(t)
-		table, err := intake.Read("list", []byte(text), "")
+		table, err := intake.ReadList("list", []byte(text), "", nil)
 		expect.NoError(t, err)
 		s, err := intake.PlanSignUps(t.Context(), o.store, table, nil, o.answers)
 		expect.NoError(t, err)
@@ -27,7 +27,7 @@ func TestWordsAddedToAnOfferOfARoomAreQuoted(t *testing.T) {
 	const email = "Start of offer for Settle\nYour full name: Nora Field\nWork email: nora@example.org\nPostcode: GU2 7XX\n" +
 		"How can you help? A spare room from March\nEnd of offer for Settle\n"
 	o := newOffice(t)
-	table, err := intake.Read("list", []byte(email), "")
+	table, err := intake.ReadList("list", []byte(email), "", nil)
 	expect.NoError(t, err)
 	s, err := intake.PlanSignUps(t.Context(), o.store, table, nil, o.answers)
 	expect.NoError(t, err)

@@ -231,9 +231,7 @@ func TestOtherFormatsAreNamed(t *testing.T) {
 		_, err := z.Create(part)
 		expect.NoError(t, err)
 		expect.NoError(t, z.Close())
-		_, err = intake.Read("list.xlsx", file.Bytes(), "")
-		expect.Contains(t, fmt.Sprint(err), says)
-		_, err = intake.Sheets("list.xlsx", file.Bytes())
+		_, err = intake.ReadList("list.xlsx", file.Bytes(), "", nil)
 		expect.Contains(t, fmt.Sprint(err), says)
 	}
 }

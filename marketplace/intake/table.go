@@ -73,15 +73,9 @@ type LeftOut struct {
 	Why  string // as "is a total"
 }
 
-// Read parses a file as CSV (UTF-8, UTF-16 or Windows-1252, with comma, semicolon or tab) or XLSX, detected by content.
-// The table may be anywhere in it. From a workbook it reads the named sheet or, without a name, the one with the most
-// known headings. Other files fail with ErrInvalid.
-func Read(name string, data []byte, sheet string) (*Table, error) {
-	return ReadList(name, data, sheet, nil)
-}
-
-// ReadList is Read for a list with these columns, such as [ArrivalColumns]: of several tables it takes the one that has
-// them.
+// ReadList parses a file as CSV (UTF-8, UTF-16 or Windows-1252, with comma, semicolon or tab) or XLSX, detected by content.
+// The table may be anywhere in it. Of several tables it takes the one with these columns, such as [ArrivalColumns]. From
+// a workbook it reads the named sheet or, without a name, the one with the most known headings. Other files fail with ErrInvalid.
 func ReadList(name string, data []byte, sheet string, columns []Column) (*Table, error) {
 	name = filepath.Base(name)
 	f := finder{name: name, lists: listsOf(columns), rents: isRentList(columns), figures: isFigureList(columns)}
@@ -143,9 +137,6 @@ func (f *finder) readText(data []byte, columns []Column) (*Table, error) {
 // markupLanguage matches the start of what some systems "export to Excel": HTML, XML, MHTML, RTF, SYLK or JSON.
 var markupLanguage = regexp.MustCompile(`(?i)^\s*(<[?!]|<(\w+:)?(html|head|body|meta|table|style|div|link|workbook)\b|` +
 	`<\w+[^>]*>[^<]*</?\w|mime-version:|\{\\rtf|id;p(wxl|calc)|\[?\s*\{\s*")`)
-
-// ReadFile is Read for a file on disk.
-func ReadFile(path, sheet string) (*Table, error) { return ReadListFile(path, sheet, nil) }
 
 // ReadListFile is ReadList for a file on disk.
 func ReadListFile(path, sheet string, columns []Column) (*Table, error) {

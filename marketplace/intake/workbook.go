@@ -1,7 +1,6 @@
 package intake
 
 import (
-	"bytes"
 	"slices"
 
 	"settle.example/settle/marketplace/intake/internal/spreadsheet"
@@ -9,18 +8,6 @@ import (
 
 // maxSheets is how many sheets are searched for a table.
 const maxSheets = 50
-
-// Sheets returns the names of a workbook's sheets; none for a file that is not a workbook.
-func Sheets(name string, data []byte) (names []string, err error) {
-	if !bytes.HasPrefix(data, []byte("PK\x03\x04")) {
-		return nil, nil
-	}
-	w, err := spreadsheet.OpenWorkbook(name, data)
-	if err != nil {
-		return nil, err
-	}
-	return w.SheetNames(), nil
-}
 
 func (f *finder) readWorkbook(data []byte, name string) (*Table, error) {
 	w, err := spreadsheet.OpenWorkbook(f.name, data)

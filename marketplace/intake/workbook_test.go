@@ -95,7 +95,7 @@ func TestEachCellHasItsOwnFormat(t *testing.T) {
 		{`hh:mm`, "0.857638", "20:35"},
 	} {
 		sheet := rawRow("Name", "Notes") + strings.Repeat(rawRow("Mina", "<c><v>7</v></c>"), 250) + rawRow("Tayo", `<c s="2"><v>`+c[1]+"</v></c>")
-		table, err := intake.Read("list", rawBook(t, sheet, c[0]), "")
+		table, err := intake.ReadList("list", rawBook(t, sheet, c[0]), "", nil)
 		expect.NoError(t, err)
 		expect.Equal(t, []string{table.Rows[0].Cells[1], table.Rows[250].Cells[1]}, []string{"7", c[2]}, c[0])
 	}

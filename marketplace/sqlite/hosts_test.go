@@ -24,7 +24,7 @@ Guildford",GU2 7XX,90
 `
 
 func (p *plan) table(text string) *intake.Table {
-	return sure(intake.Read("list.csv", []byte(text), ""))
+	return sure(intake.ReadList("list.csv", []byte(text), "", nil))
 }
 
 func (p *plan) answers() intake.Answers { return intake.Answers{Org: "RA2", Today: p.c.now} }

@@ -7,13 +7,11 @@ import (
 	"settle.example/settle/app/internal/callform"
 	"settle.example/settle/app/internal/drafts"
 	"settle.example/settle/app/internal/guarantees"
-	"settle.example/settle/app/internal/offerphotos"
 	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/internal/records"
 	"settle.example/settle/app/internal/statement"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/callsheet"
-	"settle.example/settle/app/ui/importer"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/payments"
 	"settle.example/settle/app/ui/people"
@@ -36,7 +34,6 @@ import (
 	"settle.example/settle/marketplace/directory"
 	"settle.example/settle/marketplace/held"
 	"settle.example/settle/marketplace/helpcount"
-	"settle.example/settle/marketplace/intake"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/pack"
@@ -89,8 +86,6 @@ var (
 	_ guarantees.Source         = data{}
 	_ held.Source               = data{}
 	_ helpcount.Source          = data{}
-	_ intake.Lister             = data{}
-	_ intake.Settings           = data{}
 	_ marketplace.Queries       = data{}
 	_ thanks.Source             = data{}
 	_ thanks.RentSource         = data{}
@@ -121,8 +116,6 @@ var (
 	_ records.Store     = (*sqlite.Store)(nil)
 	_ held.MemberSource = peopleData{}
 	_ hostpage.Source   = peoplePage{}
-	_ offerphotos.Store = peopleData{}
-	_ importer.Inviter  = peopleData{}
 	_ optional.Photos   = peoplePage{}
 	_ optional.AlwaysOn = peoplePage{}
 	_ optional.Listener = peopleData{}

@@ -8,7 +8,7 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// InviteMany implements importer.Inviter.
+// InviteMany implements importer.Store.
 func (p peopleData) InviteMany(ctx context.Context, people []marketplace.KnownMember, path string, today marketplace.Instant,
 	progress func(done, all int),
 ) (string, error) {

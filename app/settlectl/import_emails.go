@@ -111,6 +111,6 @@ func (c *importPeopleCmd) applyWithPhotos(e *env, s *sqlite.Store, t *intake.Tab
 	if err != nil || c.DryRun {
 		return photos, set.Unusable, err
 	}
-	_, err = set.Import(e.ctx, s, s, all, nil)
+	_, err = set.Import(e.ctx, s, all, nil)
 	return photos, set.Outcome(), err
 }

@@ -317,13 +317,13 @@ func TestDoubtAboutWhoIsWhoIsShown(t *testing.T) {
 	}
 }
 
-func TestAFormAppliedThroughAPlainWrapperAddsNothingTwice(t *testing.T) {
+func TestAFormAppliedTwiceAddsNothingTwice(t *testing.T) {
 	const text = hosts + "Emrys Twice,emrys@example.org,07700 900104,A spare room;Buddy,21 Sample Street,GU2 9XX,90\n"
 	w := newTrust(t)
 	for range 2 {
 		table, answers := must(intake.ReadList("a.csv", []byte(text), "", nil))(w), intake.Answers{Org: "RA2", Today: w.now, Reference: w.ref}
 		signUps := must(intake.PlanSignUps(t.Context(), w.here, table, nil, answers))(w)
-		must(signUps.Apply(t.Context(), struct{ intake.Doer }{w.here}, nil))(w) // as the window does
+		must(signUps.Apply(t.Context(), w.here, nil))(w)
 	}
 	expect.Len(t, w.rooms(), 1)
 	expect.Equal(t, w.openOffers(), "Emrys Twice buddy")

@@ -60,10 +60,7 @@ func Arrivals(ctx context.Context, store Doer, t *Table, o ArrivalOptions) (*Pla
 		p.Remarks = append(p.Remarks, Remark{Text: "Settle cannot find people’s names in this list. " +
 			"If the list has names, select the column that contains them."})
 	}
-	recorded := &recordedLandings{}
-	if here, ok := store.(Lister); ok {
-		recorded.load = func() ([]marketplace.KnownArrival, error) { return here.KnownArrivals(ctx) }
-	}
+	recorded := &recordedLandings{load: func() ([]marketplace.KnownArrival, error) { return store.KnownArrivals(ctx) }}
 	takeOff := slices.IndexFunc(t.Header, takeOffHeading.MatchString)
 	var people staff
 	if slices.ContainsFunc(journeyColumns, func(c Column) bool { return read.says(c.Field) }) {

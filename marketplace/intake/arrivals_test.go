@@ -50,7 +50,7 @@ P5,,,Porter,RXX,,XXX,7/12/2026,14,none,
 
 func TestImportArrivals(t *testing.T) {
 	w := markettest.NewWorld(t)
-	s := store{w.Founder}
+	s := storeOf(w)
 	p := planArrivals(t, s, read(t, people))
 	expect.Equal(t, p.Result(), intake.Result{Accepted: 3, Rejected: 2})
 	apply(t, s, p)
@@ -118,7 +118,7 @@ func TestImportArrivalsFromAWorkbook(t *testing.T) {
 		t.Fatal(err)
 	}
 	w := markettest.NewWorld(t)
-	s := store{w.Founder}
+	s := storeOf(w)
 	p := planArrivals(t, s, table)
 	apply(t, s, p)
 	for i, want := range []string{"7 December 2026, 06:05", "7 December 2026, 06:05", "7 December 2026, 12:00"} {
@@ -162,8 +162,8 @@ func TestMoments(t *testing.T) {
 	for text, want := range cases {
 		t.Run(text, func(t *testing.T) {
 			w := markettest.NewWorld(t)
-			p := planArrivals(t, store{w.Founder}, read(t, "ref,profession,trust_ods,arrival_local\nP1,nurse,RA2,\""+text+"\"\n"))
-			apply(t, store{w.Founder}, p)
+			p := planArrivals(t, storeOf(w), read(t, "ref,profession,trust_ods,arrival_local\nP1,nurse,RA2,\""+text+"\"\n"))
+			apply(t, storeOf(w), p)
 			got := ""
 			if ids := w.ArrivalIDs(); len(ids) == 1 {
 				got = w.Arrival(ids[0]).Facts.At.String()
@@ -180,7 +180,7 @@ func FuzzRows(f *testing.F) {
 	f.Add("P1", "RXX", "KT22 7AD", "NaN", "Walton", "1e9", "", "2026-12-07T06:05")
 	f.Fuzz(func(t *testing.T, a, b, c, d, e, g, h, i string) {
 		w := markettest.NewWorld(t)
-		s := store{w.Founder}
+		s := storeOf(w)
 		row := []string{a, b, c, d, e, g, h, i}
 		for _, header := range []string{"ref,host_org,outcode,lat,rental_area,rent_week,bathroom,wifi", "ref,trust_ods,profession,nights_wanted,need,budget_week,name,arrival_local"} {
 			table := read(t, header+"\n1,2,3,4,5,6,7,8\n")

@@ -24,11 +24,7 @@ var aboutRecruits = regexp.MustCompile(`\b(flight|landing|lands|arrival|arrives|
 // Directory plans an import of directory entries with a dry run, and changes nothing. A nil mapping is detected. The
 // organisation "system" is the whole system.
 func Directory(ctx context.Context, store Doer, t *Table, m Mapping, a Answers) (*Plan, error) {
-	source, ok := store.(directory.Source)
-	switch {
-	case !ok:
-		return nil, marketplace.Errorf(marketplace.Unavailable, "The directory is not available on this computer.")
-	case len(t.Rows) > maxDirectoryRows:
+	if len(t.Rows) > maxDirectoryRows {
 		return nil, invalid("%s has more than %s rows. Keep only the entries that new colleagues need.", t.Name, thousands(maxDirectoryRows))
 	}
 	for _, heading := range t.Header {
@@ -62,7 +58,7 @@ func Directory(ctx context.Context, store Doer, t *Table, m Mapping, a Answers) 
 	}
 	for _, org := range orgs {
 		var rows []row
-		d, err := source.Directory(ctx, org)
+		d, err := store.Directory(ctx, org)
 		if err == nil {
 			err = inspect(ctx, store, func(v marketplace.View) error {
 				versions, err := directory.Versions(v, org)

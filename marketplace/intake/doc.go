@@ -59,7 +59,7 @@
 //
 // # Who is who
 //
-// If the store is a [Lister], rows are compared in memory with the readable names, e-mails and telephones. The
+// Rows are compared in memory with the readable names, e-mails and telephones. The
 // first rule that applies matches a row to an arrival: the same reference,
 // and the same name or contact; an e-mail or telephone that only one person has; the same name, landing within 14 days;
 // the same reference and part of the name, likewise. Each arrival matches at most one row. Other rows create new

@@ -51,7 +51,7 @@ func (s *SignUps) keepWords(ctx context.Context, store Doer) error {
 		if words == "" || slices.ContainsFunc(p.Rejected, func(x Reject) bool { return x.Line == r.row.Line }) {
 			continue
 		}
-		about, err := s.recordOf(ctx, members, &r)
+		about, err := s.recordOf(ctx, store, members, &r)
 		if err != nil {
 			return err
 		}
@@ -69,17 +69,16 @@ func (s *SignUps) keepWords(ctx context.Context, store Doer) error {
 }
 
 // recordOf returns the member whom a saved row is about, or else their room, or zero.
-func (s *SignUps) recordOf(ctx context.Context, members *memberIndex, r *reader) (none marketplace.ID, _ error) {
+func (s *SignUps) recordOf(ctx context.Context, store Doer, members *memberIndex, r *reader) (none marketplace.ID, _ error) {
 	name, email := r.fullName(), r.memberEmail()
 	org := members.orgOf(r, name, r.org("trust_ods", s.answers.Org, namesIn(r.read.reference).trust))
 	if host, _ := (&hostList{members: members}).hostOf(name, org, email, r.text("phone")); host != nil {
 		return host.ID, nil
 	}
-	lister, ok := s.store.(Lister)
-	if !ok || email == "" {
+	if email == "" {
 		return none, nil
 	}
-	rooms, err := lister.Rooms(ctx, marketplace.RoomFilter{})
+	rooms, err := store.Rooms(ctx, marketplace.RoomFilter{})
 	for _, room := range rooms {
 		if strings.EqualFold(room.Email, email) && room.State != marketplace.RoomRetired {
 			return room.Room, nil

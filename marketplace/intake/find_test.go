@@ -233,7 +233,7 @@ func TestDatesNotFreeBeneathANote(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			p := planRooms(t, store{w.Founder}, "ref,host_org,outcode,lat,lon,rental_area,rent_week\nQ1,RA2,GU2,51,-1,Guildford,100\n", intake.RoomOptions{Unavailable: dates})
+			p := planRooms(t, storeOf(w), "ref,host_org,outcode,lat,lon,rental_area,rent_week\nQ1,RA2,GU2,51,-1,Guildford,100\n", intake.RoomOptions{Unavailable: dates})
 			want := []marketplace.Range{{From: marketplace.NewDate(2026, time.December, 4), To: marketplace.NewDate(2026, time.December, 9)}}
 			if got := p.Commands[0].(marketplace.ImportRoom).Unavailable; !slices.Equal(got, want) {
 				t.Errorf("the room is not free on %v", got)
@@ -247,7 +247,7 @@ func TestNumbersInEveryForm(t *testing.T) {
 		"1,125": "1125", "1.125": "1125", "30.0": "30", "3.0E+01": "30", "28": "28", "12 weeks": "84", "n/a": "0", "#N/A": "0",
 	} {
 		w := markettest.NewWorld(t)
-		p := planArrivals(t, store{w.Founder}, read(t, "ref;profession;trust_ods;arrival_local;nights_wanted\nP1;nurse;RA2;2027-01-14;"+written+"\n"))
+		p := planArrivals(t, storeOf(w), read(t, "ref;profession;trust_ods;arrival_local;nights_wanted\nP1;nurse;RA2;2027-01-14;"+written+"\n"))
 		if len(p.Commands) != 1 {
 			t.Errorf("%q: %+v", written, p.Rejected)
 		} else if got := fmt.Sprint(p.Commands[0].(marketplace.ImportArrival).Facts.Nights); got != want {

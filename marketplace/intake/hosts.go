@@ -79,14 +79,14 @@ func newHostList(ctx context.Context, store Doer, t *Table, read *Reading, o *Ro
 	if l.members, err = indexMembers(ctx, store); err != nil {
 		return nil, err
 	}
-	if here, ok := store.(Lister); ok {
-		l.rooms, err = here.Rooms(ctx, marketplace.RoomFilter{})
-		// Of two listings for one room, a row is about the one that is still in use.
-		retired := func(r marketplace.RoomRow) bool { return r.State == marketplace.RoomRetired }
-		inUse := slices.DeleteFunc(slices.Clone(l.rooms), retired)
-		l.rooms = append(inUse, slices.DeleteFunc(l.rooms, func(r marketplace.RoomRow) bool { return !retired(r) })...)
+	if l.rooms, err = store.Rooms(ctx, marketplace.RoomFilter{}); err != nil {
+		return nil, err
 	}
-	return l, cmp.Or(err, l.indexRooms(ctx, store))
+	// Of two listings for one room, a row is about the one that is still in use.
+	retired := func(r marketplace.RoomRow) bool { return r.State == marketplace.RoomRetired }
+	inUse := slices.DeleteFunc(slices.Clone(l.rooms), retired)
+	l.rooms = append(inUse, slices.DeleteFunc(l.rooms, func(r marketplace.RoomRow) bool { return !retired(r) })...)
+	return l, l.indexRooms(ctx, store)
 }
 
 // listsOffers reports whether a list has a column in which some people offer help.

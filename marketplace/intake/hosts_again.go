@@ -22,16 +22,8 @@ type hostedRoom struct {
 	address string // folded; empty if it is not known
 }
 
-type homeLister interface {
-	Homes(ctx context.Context) ([]marketplace.HomeRow, error)
-}
-
 func (l *hostList) indexRooms(ctx context.Context, store Doer) error {
-	here, ok := store.(homeLister)
-	if !ok {
-		return nil
-	}
-	homes, err := here.Homes(ctx)
+	homes, err := store.Homes(ctx)
 	l.addresses = map[marketplace.ID]string{}
 	for _, h := range homes {
 		l.addresses[h.Home] = h.Address

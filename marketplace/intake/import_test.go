@@ -14,16 +14,6 @@ import (
 	"settle.example/settle/marketplace/markettest"
 )
 
-// store lets a device of a world do commands.
-type store struct{ d *markettest.Device }
-
-func (s store) Do(ctx context.Context, c marketplace.Command) (marketplace.Receipt, error) {
-	if err := ctx.Err(); err != nil {
-		return marketplace.Receipt{}, err
-	}
-	return s.d.Try(c)
-}
-
 func read(t testing.TB, text string) *intake.Table {
 	t.Helper()
 	table, err := intake.ReadList("rooms.csv", []byte(text), "", nil)
@@ -72,7 +62,7 @@ Q1,RA2,GU2,51.2345,-0.6021,Guildford,90,1 private bath,1,2,7,90,1,1,1,0,0,yes,no
 
 func TestImportRooms(t *testing.T) {
 	w := markettest.NewWorld(t)
-	s := store{w.Founder}
+	s := storeOf(w)
 	dates := read(t, "ref,from,to\nQ1,2026-12-01,2026-12-10\nQ1,2026-12-10,2026-12-12\nQ1,2027-01-05,2027-01-09\nQ2,2026-12-01,2026-12-02\nQ9,2026-12-01,2026-12-02\nQ4,2027-12-02,2026-12-01\n")
 	p := planRooms(t, s, rooms, intake.RoomOptions{Unavailable: dates})
 	if r := p.Result(); r != (intake.Result{Accepted: 2, Rejected: 3}) || p.New != 2 || p.Rows() != 5 {
@@ -148,7 +138,7 @@ func checkFirstRoom(t *testing.T, w *markettest.World) {
 
 func TestRejectsCanBeCorrected(t *testing.T) {
 	w := markettest.NewWorld(t)
-	s := store{w.Founder}
+	s := storeOf(w)
 	p := planRooms(t, s, strings.ReplaceAll(rooms, ",", ";"), intake.RoomOptions{})
 	apply(t, s, p)
 	var b strings.Builder
@@ -177,7 +167,7 @@ func TestRejectsCanBeCorrected(t *testing.T) {
 
 func TestImportRoomsAgain(t *testing.T) {
 	w := markettest.NewWorld(t)
-	s := store{w.Founder}
+	s := storeOf(w)
 	const header = "ref,host_org,outcode,lat,lon,rental_area,rent_week_gbp,desk\n"
 	apply(t, s, planRooms(t, s, header+"Q1,RA2,GU2,51.23,-0.60,Guildford,110,1\n", intake.RoomOptions{}))
 	id := w.RoomIDs()[0]
@@ -244,7 +234,7 @@ func TestRoomRows(t *testing.T) {
 				}
 			}
 			text := strings.Join(header, ",") + "\n" + strings.Join(cells, ",") + "\n"
-			p := planRooms(t, store{markettest.NewWorld(t).Founder}, text, intake.RoomOptions{Position: known})
+			p := planRooms(t, storeOf(markettest.NewWorld(t)), text, intake.RoomOptions{Position: known})
 			expect.Len(t, p.Rejected, 1)
 			expect.Equal(t, p.Rejected[0].Reason, c.want)
 			expect.Equal(t, p.Rejected[0].Field, c.field)
@@ -255,12 +245,12 @@ func TestRoomRows(t *testing.T) {
 // TestWhatIsNotNeededRefusesNobody does not publish what people write instead of a yes or a no.
 func TestWhatIsNotNeededRefusesNobody(t *testing.T) {
 	w := markettest.NewWorld(t)
-	p := planRooms(t, store{w.Founder}, "ref,host_org,outcode,lat,lon,rental_area,rent_week,parking\nQ1,RA2,GU2,51,-1,Guildford,100,street\n", intake.RoomOptions{})
+	p := planRooms(t, storeOf(w), "ref,host_org,outcode,lat,lon,rental_area,rent_week,parking\nQ1,RA2,GU2,51,-1,Guildford,100,street\n", intake.RoomOptions{})
 	expect.Len(t, p.Rejected, 0)
 	expect.Equal(t, slices.ContainsFunc(p.Remarks, func(r intake.Remark) bool {
 		return r.Text == `Settle does not recognise "street" in the “Parking” column and has left it out.`
 	}), true)
-	apply(t, store{w.Founder}, p)
+	apply(t, storeOf(w), p)
 	id := w.RoomIDs()[0]
 	text, err := w.Founder.View().Text(w.Room(id).Text)
 	if err != nil || text[marketplace.FieldDescription] != "" || w.Room(id).Facts.Features.Has(marketplace.Parking) {
@@ -277,7 +267,7 @@ func TestBathrooms(t *testing.T) {
 	for text, want := range cases {
 		t.Run(text, func(t *testing.T) {
 			w := markettest.NewWorld(t)
-			apply(t, store{w.Founder}, planRooms(t, store{w.Founder},
+			apply(t, storeOf(w), planRooms(t, storeOf(w),
 				"ref,host_org,outcode,lat,lon,rental_area,rent_week,bathroom\nQ1,RA2,GU2,51,-1,Guildford,100,"+text+"\n", intake.RoomOptions{}))
 			if got := w.Room(w.RoomIDs()[0]).Facts.Bathroom; got != want {
 				t.Errorf("it is %v", got)
@@ -288,7 +278,7 @@ func TestBathrooms(t *testing.T) {
 
 func TestImportIsStopped(t *testing.T) {
 	w := markettest.NewWorld(t)
-	s := store{w.Founder}
+	s := storeOf(w)
 	var b strings.Builder
 	b.WriteString("ref,host_org,outcode,lat,lon,rental_area,rent_week\n")
 	for i := range 1100 {
@@ -319,7 +309,7 @@ func TestImportIsStopped(t *testing.T) {
 // TestMeanwhile: what somebody changes between the plan and the import refuses the row, not the import.
 func TestMeanwhile(t *testing.T) {
 	w := markettest.NewWorld(t)
-	s := store{w.Founder}
+	s := storeOf(w)
 	p := planRooms(t, s, "ref,host_org,outcode,lat,lon,rental_area,rent_week\nQ1,RA2,GU2,51,-1,Guildford,110\nQ2,RA2,GU2,51,-1,Guildford,50\n", intake.RoomOptions{})
 	w.Founder.Do(marketplace.SetCap{Percent: 50, From: w.Today(), Areas: markettest.Areas(), Source: "Test"})
 	if r := apply(t, s, p); r != (intake.Result{Accepted: 1, Rejected: 1}) {

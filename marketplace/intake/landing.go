@@ -185,9 +185,6 @@ type recordedLandings struct {
 
 // inYearOf returns the date in an earlier or later year if this person's landing is recorded within days of that.
 func (l *recordedLandings) inYearOf(at time.Time, p person) time.Time {
-	if l.load == nil {
-		return at
-	}
 	if l.arrivalIndex == nil {
 		var known []marketplace.KnownArrival
 		known, l.err = l.load()

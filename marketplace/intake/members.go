@@ -295,7 +295,7 @@ type memberIndex struct {
 	isLead  bool
 }
 
-// inspection reads the store through Do, which is all that a Doer has. It writes nothing.
+// inspection is a command that reads the view. It writes nothing.
 type inspection func(marketplace.View) error
 
 // Decide implements marketplace.Command.

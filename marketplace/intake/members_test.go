@@ -25,7 +25,7 @@ func TestWhoIsWhoInAListOfPeople(t *testing.T) {
 		"no name":            {",a@example.org,07700 900001,host", "", "name is missing"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := store{markettest.NewWorld(t).Founder}
+			s := storeOf(markettest.NewWorld(t))
 			list := read(t, "Name,Email,Mobile,Roles\n"+tc.rows+"\n")
 			p, err := intake.People(t.Context(), s, list, nil, intake.Answers{Org: "RA2"})
 			expect.NoError(t, err)
@@ -53,7 +53,7 @@ func TestARoleColumnOnlyMakesHostsAndVolunteers(t *testing.T) {
 		{"Lead and volunteer", "Registrar"}: {volunteer, host | volunteer},
 	} {
 		list := read(t, "Name,Email,Role\nAnn Lee,a@example.org,"+cells[0]+"\nBen Cole,b@example.org,"+cells[1]+"\n")
-		p, err := intake.People(t.Context(), store{markettest.NewWorld(t).Founder}, list, nil, intake.Answers{Org: "RA2"})
+		p, err := intake.People(t.Context(), storeOf(markettest.NewWorld(t)), list, nil, intake.Answers{Org: "RA2"})
 		expect.NoError(t, err)
 		expect.Len(t, p.Commands, 2, cells)
 		for i, c := range p.Commands {
@@ -63,8 +63,9 @@ func TestARoleColumnOnlyMakesHostsAndVolunteers(t *testing.T) {
 }
 
 func TestALeadAloneCannotImportPeople(t *testing.T) {
-	lead := markettest.NewWorld(t).Join("Tom Price", "RA2", marketplace.RoleLead)
-	_, err := intake.People(t.Context(), store{lead}, read(t, "Name,Email\nAnn Lee,a@example.org\n"), nil, intake.Answers{Org: "RA2"})
+	lead := storeOf(markettest.NewWorld(t))
+	lead.d = lead.w.Join("Tom Price", "RA2", marketplace.RoleLead)
+	_, err := intake.People(t.Context(), lead, read(t, "Name,Email\nAnn Lee,a@example.org\n"), nil, intake.Answers{Org: "RA2"})
 	expect.Equal(t, marketplace.CodeOf(err), marketplace.NotAllowed)
 }
 
@@ -90,7 +91,7 @@ func TestARoomsTitleAndAddress(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			o := intake.RoomsBy(ref)
 			o.Org = "RA2"
-			p, err := planInHomes(t.Context(), store{markettest.NewWorld(t).Founder}, read(t, tc.list+"\n"), o)
+			p, err := planInHomes(t.Context(), storeOf(markettest.NewWorld(t)), read(t, tc.list+"\n"), o)
 			expect.NoError(t, err)
 			expect.Len(t, p.Commands, 1, p.Rejected)
 			room := p.Commands[0].(marketplace.ImportRoom)

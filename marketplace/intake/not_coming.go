@@ -66,12 +66,11 @@ func (r *arrivalReader) hasLostLanding(wasUnread bool) bool {
 
 // planReminders follows the dry run. It cancels nothing, because the list may be wrong.
 func (p *Plan) planReminders(ctx context.Context, store Doer, all []setback) error {
-	here, ok := store.(Lister)
-	if !ok || len(all) == 0 {
+	if len(all) == 0 {
 		return nil
 	}
 	if p.arrivals == nil {
-		known, err := here.KnownArrivals(ctx)
+		known, err := store.KnownArrivals(ctx)
 		if err != nil {
 			return err
 		}
@@ -82,7 +81,7 @@ func (p *Plan) planReminders(ctx context.Context, store Doer, all []setback) err
 		if guest == nil || guest.Closed || guest.Sealed {
 			continue
 		}
-		plans, err := standingPlans(ctx, here, guest.Arrival, s.isUndated && s.kind == postponed)
+		plans, err := standingPlans(ctx, store, guest.Arrival, s.isUndated && s.kind == postponed)
 		if err == nil && len(plans) > 0 {
 			err = inspect(ctx, store, func(v marketplace.View) error { return p.planReminder(v, guest, &s, plans) })
 		}
@@ -108,8 +107,8 @@ func (d *arrivalIndex) recordOf(s *setback) *marketplace.KnownArrival {
 }
 
 // standingPlans names the beds and volunteers of a guest who is not known to have arrived.
-func standingPlans(ctx context.Context, here Lister, guest marketplace.ID, needsFlight bool) (plans []string, _ error) {
-	j, err := here.Journey(ctx, guest)
+func standingPlans(ctx context.Context, store Doer, guest marketplace.ID, needsFlight bool) (plans []string, _ error) {
+	j, err := store.Journey(ctx, guest)
 	movedIn := slices.ContainsFunc(j.Beds(), func(b marketplace.JourneyBed) bool { return !b.ArrivedOn.IsZero() })
 	wasMet := slices.ContainsFunc(j.Pairings(), func(h marketplace.JourneyPairing) bool {
 		return h.Kind == marketplace.OfferPickup && h.State == marketplace.PairingDone
@@ -117,7 +116,7 @@ func standingPlans(ctx context.Context, here Lister, guest marketplace.ID, needs
 	if err != nil || j.Stopped || movedIn || wasMet || j.Called >= j.Lands.Date() || needsFlight && j.InUK {
 		return nil, err
 	}
-	d, err := here.ArrivalDetail(ctx, guest)
+	d, err := store.ArrivalDetail(ctx, guest)
 	for _, b := range d.Bookings {
 		if b.State.In(marketplace.StateAccepted, marketplace.StateConfirmed) {
 			plans = append(plans, "a bed with "+cmp.Or(b.HostName, marketplace.OrgLabel(b.HostOrg))+" from "+b.Dates.From.Long())

@@ -22,7 +22,7 @@ func volunteers(t testing.TB) (*markettest.World, store, []marketplace.MemberRow
 		r := w.Founder.Do(marketplace.InvitePerson{Name: name, Org: "RA2", Roles: marketplace.RoleVolunteer})
 		members = append(members, marketplace.MemberRow{Name: name, Person: marketplace.Person{ID: marketplace.PersonOf(r.Refs[0]), Org: "RA2"}})
 	}
-	return w, store{w.Founder}, members
+	return w, storeOf(w), members
 }
 
 func planOffers(t testing.TB, s store, members []marketplace.MemberRow, text string) *intake.Plan {

@@ -12,61 +12,8 @@ import (
 	"settle.example/settle/marketplace/markettest"
 )
 
-// lister is a store that also answers what a world holds.
-type lister struct {
-	store
-	w *markettest.World
-}
-
-func (l lister) KnownArrivals(context.Context) ([]marketplace.KnownArrival, error) {
-	var all []marketplace.KnownArrival
-	v := l.d.View()
-	for _, id := range l.w.ArrivalIDs() {
-		a := l.w.Arrival(id)
-		opened, err := v.Opened(a.Last)
-		if err != nil {
-			return nil, err
-		}
-		all = append(all, marketplace.KnownArrival{
-			Arrival: id, Org: a.Facts.Org, At: a.Facts.At, Import: a.Facts.Import, Closed: a.Closed, Reason: a.Reason, Personal: marketplace.PersonalOf(opened),
-		})
-	}
-	slices.SortFunc(all, func(a, b marketplace.KnownArrival) int { return int(a.At - b.At) })
-	return all, nil
-}
-
-func (lister) ArrivalDetail(context.Context, marketplace.ID) (marketplace.ArrivalDetail, error) {
-	return marketplace.ArrivalDetail{}, nil
-}
-
-func (lister) Journey(context.Context, marketplace.ID) (marketplace.Journey, error) {
-	return marketplace.Journey{}, nil
-}
-
-func (l lister) Rooms(context.Context, marketplace.RoomFilter) ([]marketplace.RoomRow, error) {
-	var all []marketplace.RoomRow
-	for _, id := range l.w.RoomIDs() {
-		r := l.w.Room(id)
-		text, err := l.d.View().Text(r.Text)
-		if err != nil {
-			return nil, err
-		}
-		all = append(all, marketplace.RoomRow{Room: id, HostOrg: r.Facts.HostOrg, Outcode: r.Facts.Outcode, Title: text[marketplace.FieldTitle], Week: r.Week, State: r.State})
-	}
-	return all, nil
-}
-
-func (l lister) Offers(context.Context, marketplace.OfferFilter) ([]marketplace.OfferRow, error) {
-	var all []marketplace.OfferRow
-	for _, id := range l.w.OfferIDs() {
-		o := l.w.Offer(id)
-		all = append(all, marketplace.OfferRow{Offer: id, Facts: o.Facts, State: o.State})
-	}
-	return all, nil
-}
-
 // bring imports rows of arrivals: ref, given name, family name, e-mail, telephone, landing.
-func bring(t *testing.T, l lister, rows string) *intake.Plan {
+func bring(t *testing.T, l store, rows string) *intake.Plan {
 	t.Helper()
 	var b strings.Builder
 	b.WriteString("ref,given_name,family_name,email,phone,arrival_local,profession,trust_ods\n")
@@ -135,7 +82,7 @@ func TestWhoIsWho(t *testing.T) {
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
 			w := markettest.NewWorld(t)
-			l := lister{store{w.Founder}, w}
+			l := storeOf(w)
 			bring(t, l, c.first)
 			w.Later()
 			p := bring(t, l, c.second)
@@ -154,7 +101,7 @@ func TestWhoIsWho(t *testing.T) {
 }
 
 // who is everybody who is here, with their landing.
-func who(l lister) []string {
+func who(l store) []string {
 	var all []string
 	for _, id := range l.w.ArrivalIDs() {
 		a := l.w.Arrival(id)
@@ -173,7 +120,7 @@ func who(l lister) []string {
 func TestJoinedStayJoined(t *testing.T) {
 	for _, refs := range [][2]string{{"A1", "B1"}, {"", ""}} {
 		w := markettest.NewWorld(t)
-		l := lister{store{w.Founder}, w}
+		l := storeOf(w)
 		first, second := refs[0]+",Maria,Santos,,,2027-01-14", refs[1]+",Maria,Santos,,,2027-03-14"
 		bring(t, l, first)
 		w.Later()
@@ -192,7 +139,7 @@ func TestJoinedStayJoined(t *testing.T) {
 
 func TestThePlanNamesWhatChanges(t *testing.T) {
 	w := markettest.NewWorld(t)
-	l := lister{store{w.Founder}, w}
+	l := storeOf(w)
 	bring(t, l, "A1,Anju,Kurian,anju@example.org,+91 98000 00001,2027-01-14T20:35; A2,Ada,Okafor,,,2027-01-14T20:35")
 	p := bring(t, l, "A1,Anju,Kurian,,,2027-01-16T20:35; A2,Ada,Okafor,ada@example.org,,2027-01-14T21:05")
 	var said []string

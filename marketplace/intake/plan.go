@@ -14,11 +14,6 @@ import (
 	"settle.example/settle/marketplace/internal/reimport"
 )
 
-// Doer does a command, as a marketplace.Store does.
-type Doer interface {
-	Do(context.Context, marketplace.Command) (marketplace.Receipt, error)
-}
-
 // Plan is the result of an import's dry run. Accepted is New plus Updated.
 type Plan struct {
 	Commands  []marketplace.Command // one for each row that is accepted

@@ -79,11 +79,7 @@ func (r *row) readHome(v marketplace.View) (err error) {
 }
 
 func (w *withholder) readRooms(ctx context.Context, store Doer) error {
-	here, ok := store.(Lister)
-	if !ok {
-		return nil
-	}
-	rooms, err := here.Rooms(ctx, marketplace.RoomFilter{})
+	rooms, err := store.Rooms(ctx, marketplace.RoomFilter{})
 	if err != nil {
 		return err
 	}

@@ -11,25 +11,14 @@ import (
 	"settle.example/settle/marketplace/written"
 )
 
-// Lister is a store that can list its records. Rows can then match people, rooms and offers without a reference, and
-// two lists that both number from 1 are not confused. With other stores, rows match only by reference.
-type Lister interface {
-	KnownArrivals(ctx context.Context) ([]marketplace.KnownArrival, error)
-	Rooms(ctx context.Context, f marketplace.RoomFilter) ([]marketplace.RoomRow, error)
-	Offers(ctx context.Context, f marketplace.OfferFilter) ([]marketplace.OfferRow, error)
-	ArrivalDetail(ctx context.Context, id marketplace.ID) (marketplace.ArrivalDetail, error)
-	Journey(ctx context.Context, id marketplace.ID) (marketplace.Journey, error)
-}
-
 // recognise matches rows to stored records and sets the ids in their commands. It returns the rows for the dry run.
 func (p *Plan) recognise(ctx context.Context, store Doer, rows []row) ([]row, error) {
-	here, ok := store.(Lister)
-	if !ok || len(rows) == 0 {
+	if len(rows) == 0 {
 		return rows, nil
 	}
 	switch rows[0].command.(type) {
 	case marketplace.ImportArrival:
-		known, err := here.KnownArrivals(ctx)
+		known, err := store.KnownArrivals(ctx)
 		if err != nil {
 			return nil, err
 		}
@@ -63,9 +52,9 @@ func (p *Plan) recognise(ctx context.Context, store Doer, rows []row) ([]row, er
 		if err := p.followMergedHosts(ctx, store, rows); err != nil {
 			return nil, err
 		}
-		return rows, p.recogniseRooms(ctx, here, rows)
+		return rows, p.recogniseRooms(ctx, store, rows)
 	case marketplace.ImportOffer:
-		return rows, recogniseOffers(ctx, here, rows)
+		return rows, recogniseOffers(ctx, store, rows)
 	}
 	return rows, nil
 }
@@ -231,7 +220,7 @@ func (d *arrivalIndex) alike(p *person) *marketplace.KnownArrival {
 
 // recogniseRooms finds rooms by organisation, outcode and title where their rows have no reference. Of several that are
 // called the same it is the one with the same rent, else the next.
-func (p *Plan) recogniseRooms(ctx context.Context, here Lister, rows []row) error {
+func (p *Plan) recogniseRooms(ctx context.Context, store Doer, rows []row) error {
 	type place struct{ org, outcode, title string }
 	var known map[place][]marketplace.RoomRow
 	for i := range rows {
@@ -240,7 +229,7 @@ func (p *Plan) recogniseRooms(ctx context.Context, here Lister, rows []row) erro
 			continue
 		}
 		if known == nil {
-			all, err := here.Rooms(ctx, marketplace.RoomFilter{})
+			all, err := store.Rooms(ctx, marketplace.RoomFilter{})
 			if err != nil {
 				return err
 			}
@@ -264,7 +253,7 @@ func (p *Plan) recogniseRooms(ctx context.Context, here Lister, rows []row) erro
 }
 
 // recogniseOffers finds offers by volunteer and kind where their rows have no reference.
-func recogniseOffers(ctx context.Context, here Lister, rows []row) error {
+func recogniseOffers(ctx context.Context, store Doer, rows []row) error {
 	type help struct {
 		volunteer marketplace.ID
 		kind      marketplace.OfferKind
@@ -277,7 +266,7 @@ func recogniseOffers(ctx context.Context, here Lister, rows []row) error {
 			continue
 		}
 		if known == nil {
-			all, err := here.Offers(ctx, marketplace.OfferFilter{})
+			all, err := store.Offers(ctx, marketplace.OfferFilter{})
 			if err != nil {
 				return err
 			}

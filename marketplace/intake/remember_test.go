@@ -78,7 +78,7 @@ func TestRefusedTextStaysText(t *testing.T) {
 	p, err = intake.Arrivals(context.Background(), m, read(t, strings.Replace(b.String(), "soon", "2027-01-14", 1)), arrivalOptions())
 	expect.NoError(t, err)
 	expect.Equal(t, p.New, 1)
-	apply(t, m.store, p)
+	apply(t, m, p)
 	known, err := m.KnownArrivals(context.Background())
 	expect.NoError(t, err)
 	expect.Equal(t, known[0].Personal.Phone, "+44 7700 900123")

@@ -32,7 +32,7 @@ func newOffice(t testing.TB) *office {
 	today := time.Date(2026, time.December, 20, 9, 0, 0, 0, time.UTC)
 	return &office{
 		ref,
-		lister{store{w.Founder}, w},
+		storeOf(w),
 		intake.ArrivalsBy(ref), intake.RoomsBy(ref), intake.OffersBy(ref, members),
 		intake.Answers{Org: "RA2", Today: today},
 	}
@@ -185,7 +185,7 @@ func TestThePlanKnowsThatNoCapIsInForce(t *testing.T) {
 	const list = "ref,host_org,outcode,lat,lon,rental_area,rent_week\nQ1,RA2,GU2,51,-1,Guildford,900\n"
 	for days, want := range map[marketplace.Date]bool{0: false, 30: true} {
 		w := markettest.NewWorldWith(t, markettest.Options{Founding: func(f *marketplace.Founding) { f.Cap.From += days }})
-		p := planRooms(t, store{w.Founder}, list, intake.RoomOptions{})
+		p := planRooms(t, storeOf(w), list, intake.RoomOptions{})
 		expect.Len(t, p.Rejected, 1)
 		expect.Equal(t, p.NoCap, want)
 	}

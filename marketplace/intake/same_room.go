@@ -24,14 +24,13 @@ func (o OtherRoom) Field() string { return AskSameRoom + ":" + strconv.Itoa(o.Li
 
 // askIfSameRooms follows all matching. It guesses nothing, because a wrong match would send a guest to another house.
 func (p *Plan) askIfSameRooms(ctx context.Context, store Doer, rows []row) ([]row, error) {
-	here, ok := store.(Lister)
-	if !ok || p.one != "room" {
+	if p.one != "room" {
 		return rows, nil
 	}
 	l := cmp.Or(p.hostList, &hostList{})
 	adding, matched, err := addingRooms(ctx, store, rows)
 	if err == nil && p.hostList == nil && slices.ContainsFunc(adding, func(r *row) bool { return r.isOnlyTitled() }) {
-		l.rooms, err = here.Rooms(ctx, marketplace.RoomFilter{})
+		l.rooms, err = store.Rooms(ctx, marketplace.RoomFilter{})
 	}
 	l.rooms = slices.DeleteFunc(l.rooms, func(r marketplace.RoomRow) bool { return matched[r.Room] })
 	continuesList := p.memory.Seen() || len(adding) < len(rows)

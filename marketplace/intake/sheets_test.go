@@ -67,11 +67,11 @@ func understood(t *testing.T, name string, data []byte) string {
 	case "arrivals":
 		o := intake.ArrivalsBy(ref)
 		o.Answers = answers
-		p, err = intake.Arrivals(context.Background(), store{w.Founder}, table, o)
+		p, err = intake.Arrivals(context.Background(), storeOf(w), table, o)
 	case "rooms":
 		o := intake.RoomsBy(ref)
 		o.Answers = answers
-		p, err = planInHomes(context.Background(), store{w.Founder}, table, o)
+		p, err = planInHomes(context.Background(), storeOf(w), table, o)
 	case "offers":
 		_, s, members := volunteers(t)
 		o := intake.OffersBy(ref, members)

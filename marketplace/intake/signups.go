@@ -20,7 +20,6 @@ type SignUps struct {
 	// Photos are added to the room on each line. Set them before Apply, once the store has their bytes.
 	Photos map[int][]marketplace.RoomPhotoAdded
 
-	store   Doer // that made the previews. The one that applies them may be a wrapper that lists no records
 	table   *Table
 	answers Answers
 	planned bool // for real, after the people were added
@@ -28,7 +27,7 @@ type SignUps struct {
 
 // PlanSignUps makes a dry run. m and a are those of the list of people.
 func PlanSignUps(ctx context.Context, store Doer, t *Table, m Mapping, a Answers) (s *SignUps, err error) {
-	s = &SignUps{store: store, table: t, answers: a}
+	s = &SignUps{table: t, answers: a}
 	if s.People, err = People(ctx, store, t, m, a); err != nil {
 		return nil, err
 	}
@@ -143,7 +142,7 @@ func (s *SignUps) Apply(ctx context.Context, store Doer, progress func(done, all
 			people = result
 		}
 		if err == nil && !s.planned {
-			err = s.planAgain(ctx)
+			err = s.planAgain(ctx, store)
 		}
 		if err != nil {
 			return people, err
@@ -155,13 +154,13 @@ func (s *SignUps) Apply(ctx context.Context, store Doer, progress func(done, all
 	return people, nil
 }
 
-func (s *SignUps) planAgain(ctx context.Context) (err error) {
+func (s *SignUps) planAgain(ctx context.Context, store Doer) (err error) {
 	rooms, offers := s.Rooms, s.Offers
 	if rooms != nil {
-		rooms, err = s.planRooms(ctx, s.store, nil)
+		rooms, err = s.planRooms(ctx, store, nil)
 	}
 	if offers != nil && err == nil {
-		offers, err = s.planOffers(ctx, s.store, nil)
+		offers, err = s.planOffers(ctx, store, nil)
 	}
 	if err == nil {
 		s.Rooms, s.Offers, s.planned = rooms, offers, true

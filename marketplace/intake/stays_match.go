@@ -137,7 +137,7 @@ func (l *stayList) matchRow(r *stayRow) error {
 func (l *stayList) readRecords(ctx context.Context, store Doer) (err error) {
 	l.hosts, l.rooms = map[string][]*marketplace.KnownMember{}, map[string][]marketplace.ID{}
 	l.byPrivateTitle = map[string][]marketplace.ID{}
-	l.sealed, l.used, l.arrivals = map[string]bool{}, map[marketplace.ID]bool{}, indexArrivals(nil)
+	l.sealed, l.used = map[string]bool{}, map[marketplace.ID]bool{}
 	if l.members, err = indexMembers(ctx, store); err != nil {
 		return err
 	}
@@ -145,18 +145,14 @@ func (l *stayList) readRecords(ctx context.Context, store Doer) (err error) {
 		_, name, _ := strings.Cut(key, " ")
 		l.hosts[name] = append(l.hosts[name], members...)
 	}
-	here, ok := store.(Lister)
-	if !ok {
-		return nil
-	}
-	known, err := here.KnownArrivals(ctx)
+	known, err := store.KnownArrivals(ctx)
 	l.arrivals = indexArrivals(known)
 	for _, k := range known {
 		l.used[k.Import], l.sealed[k.Org] = true, l.sealed[k.Org] || k.Sealed && !k.Closed
 	}
 	for offset := 0; err == nil; offset += batchRows {
 		var rooms []marketplace.RoomRow
-		rooms, err = here.Rooms(ctx, marketplace.RoomFilter{Offset: offset, Limit: batchRows})
+		rooms, err = store.Rooms(ctx, marketplace.RoomFilter{Offset: offset, Limit: batchRows})
 		for _, r := range rooms {
 			host, title, private := wordsOf(r.HostName), written.Fold(r.Title), written.Fold(r.PrivateTitle)
 			if r.Ref == r.PrivateTitle && private != "" && r.State != marketplace.RoomRetired {

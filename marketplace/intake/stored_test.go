@@ -3,7 +3,6 @@ package intake_test
 import (
 	"archive/zip"
 	"bytes"
-	"context"
 	"fmt"
 	"strings"
 	"testing"
@@ -146,25 +145,6 @@ func TestAFormerReferenceNeverTakesAnotherRoom(t *testing.T) {
 	}
 }
 
-// hostedRooms is a store that also lists each room's owner and reference.
-type hostedRooms struct{ lister }
-
-func (l hostedRooms) Rooms(ctx context.Context, f marketplace.RoomFilter) ([]marketplace.RoomRow, error) {
-	all, err := l.lister.Rooms(ctx, f)
-	if err != nil {
-		return nil, err
-	}
-	for i := range all {
-		room := l.w.Room(all[i].Room)
-		opened, err := room.Opened(l.d.View().Opened)
-		if err != nil {
-			return nil, err
-		}
-		all[i].Owner, all[i].Email, all[i].Ref = room.Owner, opened[marketplace.FieldEmail], opened[marketplace.FieldReference]
-	}
-	return all, nil
-}
-
 func TestAHostsNumberedRoomsStayApart(t *testing.T) {
 	const host = ",Nora Field,nora@example.org,GU2,"
 	for earlier, want := range map[string]intake.Result{
@@ -173,7 +153,6 @@ func TestAHostsNumberedRoomsStayApart(t *testing.T) {
 		"2.0" + host + "95\n1.0" + host + "90": {Unchanged: 2},
 	} {
 		o := newOffice(t)
-		o.store = hostedRooms{o.store.(lister)}
 		bring := func(rows string) *intake.Plan {
 			p, err := o.plan(t, "rooms", []byte("Room number,Host name,Host email,Postcode,Weekly rent\n"+rows))
 			expect.NoError(t, err)
@@ -188,13 +167,6 @@ func TestAHostsNumberedRoomsStayApart(t *testing.T) {
 		expect.Equal(t, p.Updated, 0, earlier)
 		expect.Equal(t, bring(now).Result(), intake.Result{Unchanged: 2}, earlier)
 	}
-}
-
-// emptyDirectory is a store whose directory has no entries.
-type emptyDirectory struct{ lister }
-
-func (s emptyDirectory) Directory(_ context.Context, org string) (*directory.Directory, error) {
-	return directory.Of(s.d.View().System(), nil, org, 0), nil
 }
 
 func TestTheLinkBehindAWebsite(t *testing.T) {
@@ -213,7 +185,7 @@ func TestTheLinkBehindAWebsite(t *testing.T) {
 		sheet := rawRow("Name", "Category", "Website") + rawRow("Riverside Surgery", "Service", c.cell) + "<hyperlink " + c.link + "/>"
 		table, err := intake.ReadList("list", rawBook(t, sheet, ""), "", intake.DirectoryColumns)
 		expect.NoError(t, err)
-		p, err := intake.Directory(t.Context(), emptyDirectory{o.store.(lister)}, table, nil, o.answers)
+		p, err := intake.Directory(t.Context(), o.store, table, nil, o.answers)
 		expect.NoError(t, err)
 		expect.Len(t, p.Commands, 1, p.Refusals())
 		expect.Equal(t, p.Commands[0].(directory.Save).Item.Website, c.want, c)

@@ -13,18 +13,6 @@ import (
 	"settle.example/settle/marketplace/internal/reimport"
 )
 
-// Settings keeps preferences of this machine, which are never shared, as a marketplace.Store on disk does.
-type Settings interface {
-	Setting(ctx context.Context, key string) (string, error)
-	SetSetting(ctx context.Context, key, value string) error
-}
-
-// UndoStore is what an undo needs.
-type UndoStore interface {
-	Doer
-	Settings
-}
-
 const settingLast = "import.last"
 
 // Last describes one of this machine's imports. It holds the refs of its entries, but no data from the list.
@@ -80,20 +68,19 @@ func (l *Last) save(ctx context.Context, store Settings) error {
 	return l.saveAs(ctx, store, earlierSetting(l.Number))
 }
 
-// remember records a transaction's range of entries, if the store has settings. The first starts a new import.
+// remember records a transaction's range of entries. The first starts a new import.
 func (p *Plan) remember(ctx context.Context, store Doer, r marketplace.Receipt) error {
-	settings, ok := store.(Settings)
-	if !ok || len(r.Refs) == 0 {
+	if len(r.Refs) == 0 {
 		return nil
 	}
-	last, _, err := LastImport(ctx, settings)
+	last, _, err := LastImport(ctx, store)
 	if err != nil {
 		return err
 	}
 	from, to := r.Refs[0], r.Refs[len(r.Refs)-1]
 	if !p.remembered && p.rowsBefore == 0 || !bytes.Equal(last.Device, from.Device[:]) {
 		if len(last.Runs)+len(last.Retry) > 0 {
-			if err := last.saveAs(ctx, settings, earlierSetting(last.Number)); err != nil {
+			if err := last.saveAs(ctx, store, earlierSetting(last.Number)); err != nil {
 				return err
 			}
 		}
@@ -105,7 +92,7 @@ func (p *Plan) remember(ctx context.Context, store Doer, r marketplace.Receipt) 
 	}
 	last.Rows, last.All = p.rowsBefore+p.applied.Accepted, p.rowsBefore+len(p.Commands)
 	last.Runs = append(last.Runs, [2]uint64{from.Seq, to.Seq})
-	return last.saveAs(ctx, settings, settingLast)
+	return last.saveAs(ctx, store, settingLast)
 }
 
 // Undone is the result of an undo.
@@ -124,7 +111,7 @@ type Stays struct {
 // Undo reverts the import, newest rows first, and calls progress, if set, after each transaction. It keeps records that
 // have changed since or are in use, and another Undo tries those again. If ctx ends it stops between transactions, and
 // another Undo continues.
-func (l *Last) Undo(ctx context.Context, store UndoStore, progress func(done, all int)) (u Undone, _ error) {
+func (l *Last) Undo(ctx context.Context, store Doer, progress func(done, all int)) (u Undone, _ error) {
 	others, err := Imports(ctx, store)
 	if err != nil {
 		return u, err
@@ -189,27 +176,27 @@ func (l *Last) undoRun(ctx context.Context, store Doer, run [2]uint64, others []
 		undo = directory.TakeBack(back)
 	}
 	_, err := store.Do(ctx, reimport.Undo{Command: undo, Last: marketplace.Ref{Device: back.Device, Seq: back.To}})
-	if q, ok := store.(marketplace.Queries); ok && len(kept) > 0 {
-		nameKept(ctx, q, kept)
+	if len(kept) > 0 {
+		nameKept(ctx, store, kept)
 	}
 	return taken, kept, err
 }
 
 // nameKept names the first records, which are those that are shown. One that cannot be read stays without a name.
-func nameKept(ctx context.Context, q marketplace.Queries, kept []Stays) {
+func nameKept(ctx context.Context, store Doer, kept []Stays) {
 	const shown = 50
 	names := map[marketplace.ID]string{}
-	members, _ := q.Members(ctx)
+	members, _ := store.Members(ctx)
 	for i := range members {
 		names[members[i].Person.ID] = members[i].Name
 	}
 	for i := range kept[:min(len(kept), shown)] {
 		k := &kept[i]
-		if a, err := q.ArrivalDetail(ctx, k.Subject); err == nil {
+		if a, err := store.ArrivalDetail(ctx, k.Subject); err == nil {
 			k.Name = a.Name
-		} else if r, err := q.RoomDetail(ctx, k.Subject); err == nil {
+		} else if r, err := store.RoomDetail(ctx, k.Subject); err == nil {
 			k.Name = r.Title
-		} else if b, err := q.BookingDetail(ctx, k.Subject); err == nil {
+		} else if b, err := store.BookingDetail(ctx, k.Subject); err == nil {
 			k.Name = b.AllGuests() + ", " + b.RoomTitle
 		} else {
 			k.Name = names[k.Subject]

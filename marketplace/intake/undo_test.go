@@ -11,25 +11,12 @@ import (
 	"settle.example/settle/marketplace/markettest"
 )
 
-// machine is a lister that keeps settings.
-type machine struct {
-	lister
-	kept map[string]string
-}
-
-func newMachine(t *testing.T) (*markettest.World, machine) {
+func newMachine(t *testing.T) (*markettest.World, store) {
 	w := markettest.NewWorld(t)
-	return w, machine{lister{store{w.Founder}, w}, map[string]string{}}
+	return w, storeOf(w)
 }
 
-func (m machine) Setting(_ context.Context, key string) (string, error) { return m.kept[key], nil }
-
-func (m machine) SetSetting(_ context.Context, key, value string) error {
-	m.kept[key] = value
-	return nil
-}
-
-func undo(t *testing.T, m machine) intake.Undone {
+func undo(t *testing.T, m store) intake.Undone {
 	t.Helper()
 	last, ok, err := intake.LastImport(context.Background(), m)
 	if err != nil || !ok {
@@ -57,7 +44,7 @@ func TestUndoArrivals(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		apply(t, m.store, p) // of a store without settings nothing is remembered
+		apply(t, m, p) // of a store without settings nothing is remembered
 		if _, ok, _ := intake.LastImport(context.Background(), m); ok {
 			t.Fatal("it is remembered")
 		}
@@ -92,7 +79,7 @@ func TestUndoArrivals(t *testing.T) {
 	if err != nil || p.New != 0 || p.Updated != 2 || p.Unchanged != 1 {
 		t.Fatalf("the list again comes to %+v: %v", p.Result(), err)
 	}
-	apply(t, m.store, p)
+	apply(t, m, p)
 	if w.Arrival(ids[1]).Closed {
 		t.Error("its reference does not open the second again")
 	}

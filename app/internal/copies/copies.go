@@ -76,14 +76,6 @@ func ForMember(v marketplace.View, person marketplace.ID) (Notice, error) {
 	return n, err
 }
 
-// ForEveryone is the part of the notice for a list that needs no records.
-func ForEveryone() Notice {
-	return Notice{
-		Question: "Give everyone in this list a copy of the records?",
-		Text:     "They can then manage their own rooms and offers of help in Settle. Each person’s computer" + holds,
-	}
-}
-
 // ForList is ForMember for the people in a list who have no computer.
 func ForList(v marketplace.View, list []marketplace.KnownMember) (Notice, error) {
 	var people []marketplace.ID
@@ -92,7 +84,10 @@ func ForList(v marketplace.View, list []marketplace.KnownMember) (Notice, error)
 			people = append(people, p.ID)
 		}
 	}
-	n := ForEveryone()
+	n := Notice{
+		Question: "Give everyone in this list a copy of the records?",
+		Text:     "They can then manage their own rooms and offers of help in Settle. Each person’s computer" + holds,
+	}
 	waiting, err := safety.Approvals(v)
 	if err != nil {
 		return n, err

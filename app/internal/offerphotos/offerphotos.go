@@ -26,8 +26,9 @@ const Warning = "Only keep photos of the room or home, because every member can 
 // maxOpened limits the attachments that are decoded for one offer, because each can take seconds.
 const maxOpened = 3 * marketplace.MaxPhotos
 
-// Store keeps photos.
+// Store keeps the offers and their photos.
 type Store interface {
+	intake.Doer
 	PutPhoto(ctx context.Context, jpeg []byte) (marketplace.BlobID, error)
 	Blob(ctx context.Context, id marketplace.BlobID) (jpeg []byte, shown bool, err error)
 }
@@ -141,7 +142,7 @@ func leftOut(name, from, why string) string {
 }
 
 // Import applies the offers together with the chosen photos, so that one undo reverts both.
-func (s *Set) Import(ctx context.Context, store Store, doer intake.Doer, offers *intake.SignUps, progress func(int, int)) (intake.Result, error) {
+func (s *Set) Import(ctx context.Context, store Store, offers *intake.SignUps, progress func(int, int)) (intake.Result, error) {
 	chosen := slices.DeleteFunc(slices.Clone(s.Photos), func(p *Photo) bool { return !p.Keep })
 	offers.Photos = map[int][]marketplace.RoomPhotoAdded{}
 	for _, p := range chosen {
@@ -150,7 +151,7 @@ func (s *Set) Import(ctx context.Context, store Store, doer intake.Doer, offers 
 		}
 		offers.Photos[p.line] = append(offers.Photos[p.line], p.RoomPhotoAdded)
 	}
-	result, err := offers.Apply(ctx, doer, progress)
+	result, err := offers.Apply(ctx, store, progress)
 	if err != nil {
 		return result, err
 	}

@@ -12,28 +12,9 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/smallscheme"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/markettest"
 )
-
-// doer does commands in a world in memory.
-type doer struct {
-	device   *markettest.Device
-	settings map[string]string
-}
-
-func (d doer) Setting(_ context.Context, key string) (string, error) { return d.settings[key], nil }
-
-func (d doer) SetSetting(_ context.Context, key, value string) error {
-	d.settings[key] = value
-	return nil
-}
-
-func (d doer) Do(_ context.Context, c marketplace.Command) (marketplace.Receipt, error) {
-	return d.device.Try(c)
-}
-
-func (doer) Members(context.Context) ([]marketplace.MemberRow, error) { return nil, nil }
 
 const cohort = `ref,first name,surname,profession,trust,arrival date and time,airport,nights,need
 A1,Amara,Osei,Registered nurse,RA2,2027-02-08T06:30,LHR,28,halal kitchen
@@ -41,47 +22,28 @@ A2,Dhruv,Nayar,Doctor (IMG),RA2,2027-02-09T08:35,LHR,84,
 A3,Jim,Mahlangu,Radiographer,RA2,some day,LHR,30,
 `
 
-func put(t *testing.T, what string) (*uitest.Desk, *markettest.World, ui.Screen) {
-	t.Helper()
-	desk := uitest.New(t)
-	w := markettest.NewWorld(t)
-	desk.Time = w.Now()
-	lead := w.Join("Siân Rees", "RA2", marketplace.RoleLead|marketplace.RoleCoordinator)
-	s := importer.New(desk, doer{lead, map[string]string{}}, ui.To(ui.PageImport).Set("what", what))
-	desk.Put(s)
-	return desk, w, s
-}
-
 func TestPastedRowsAreShownBeforeTheyAreImported(t *testing.T) {
-	desk, w, s := put(t, "arrivals")
+	desk, scheme, s := put(t, "arrivals")
 	s.(ui.Paster).Pasted(strings.ReplaceAll(cohort, ",", "\t"))
 	uitest.Wants(t, desk.Page(), "3 people: 2 new, 1 rejected", "“some day”")
-	if n := len(w.ArrivalIDs()); n != 0 {
-		t.Fatalf("%d arrivals were recorded before the person said so", n)
-	}
+	expect.Len(t, expected(t, scheme), 0)
 	if s.(ui.Leaver).Leave() == "" {
 		t.Error("leaving now would lose the work without a question")
 	}
 	uitest.Picture(t, desk, "import")
 	uitest.Press(t, desk, "Import 2 people")
-	if n := len(w.ArrivalIDs()); n != 2 {
-		t.Fatalf("%d arrivals were recorded, want 2", n)
-	}
+	expect.Len(t, expected(t, scheme), 2)
 	if got, want := desk.Toasts[len(desk.Toasts)-1], "2 people added, 1 rejected."; got != want {
 		t.Errorf("it says %q, want %q", got, want)
 	}
 	uitest.Press(t, desk, "Arrange beds and help")
 	expect.Equal(t, desk.Routes[0].WithPeople(nil).String(), "arrivals?month=2027-02-01&show=gaps")
-	for _, id := range w.ArrivalIDs() {
-		expect.Contains(t, desk.Routes[0].Get("people"), id.String())
+	for _, a := range expected(t, scheme) {
+		expect.Contains(t, desk.Routes[0].Get("people"), a.Arrival.String())
 	}
 	desk.SayYes = true
 	uitest.Press(t, desk, "Undo import")
-	for _, id := range w.ArrivalIDs() {
-		if a := w.Arrival(id); !a.Closed {
-			t.Errorf("%v is still expected", a.Facts.Alias())
-		}
-	}
+	expect.Len(t, expected(t, scheme), 0)
 }
 
 // slow is a desk on which long work ends when the test says so.
@@ -95,10 +57,10 @@ func (s *slow) Long(_ string, run func(context.Context, func(done, total int)) e
 }
 
 func TestAnImportUnderWayIsNotBegunAgain(t *testing.T) {
-	desk := &slow{Desk: uitest.New(t)}
-	w := markettest.NewWorld(t)
-	desk.Time = w.Now()
-	s := importer.New(desk, doer{w.Join("Siân Rees", "RA2", marketplace.RoleLead), map[string]string{}}, ui.To(ui.PageImport).Set("what", "arrivals"))
+	scheme := smallscheme.New(t)
+	lead := scheme.Join("Siân Rees", "RA2", marketplace.RoleLead)
+	desk := &slow{Desk: scheme.Desk(lead)}
+	s := importer.New(desk, inviting{lead.Store}, importOf("arrivals"))
 	desk.Put(s)
 	s.(ui.Paster).Pasted(cohort)
 	uitest.Press(t, desk.Desk, "Import 2 people")
@@ -113,14 +75,13 @@ func TestAnImportUnderWayIsNotBegunAgain(t *testing.T) {
 		t.Error("it asks before leaving, though the import goes on")
 	}
 	desk.end()
-	if n := len(w.ArrivalIDs()); n != 2 {
-		t.Errorf("%d arrivals were recorded, want 2", n)
-	}
+	scheme.Share()
+	expect.Len(t, expected(t, scheme), 2)
 	uitest.Press(t, desk.Desk, "View arrivals")
 }
 
 func TestRefusedRowsCanBeSavedCorrectedAndImported(t *testing.T) {
-	desk, w, _ := put(t, "arrivals")
+	desk, scheme, _ := put(t, "arrivals")
 	path := filepath.Join(t.TempDir(), "cohort.csv")
 	if err := os.WriteFile(path, []byte(cohort), 0o600); err != nil {
 		t.Fatal(err)
@@ -141,9 +102,7 @@ func TestRefusedRowsCanBeSavedCorrectedAndImported(t *testing.T) {
 	}
 	uitest.Press(t, desk, "Choose a file")
 	uitest.Press(t, desk, "Import 1 person")
-	if n := len(w.ArrivalIDs()); n != 3 {
-		t.Fatalf("%d arrivals, want 3", n)
-	}
+	expect.Len(t, expected(t, scheme), 3)
 }
 
 func TestAMissingColumnIsOneSentenceAndCanBeChosen(t *testing.T) {
@@ -168,7 +127,7 @@ func TestAMissingColumnIsOneSentenceAndCanBeChosen(t *testing.T) {
 }
 
 func TestWhatHoldsForAllIsAskedOnce(t *testing.T) {
-	desk, w, s := put(t, "arrivals")
+	desk, scheme, s := put(t, "arrivals")
 	s.(ui.Paster).Pasted("Name,Lands on\nAmara Osei,8 February 2027 06:30\nDhruv Nayar,9 February 2027 08:35\n")
 	field := uitest.Find(desk.Window().Content(), func(f *xwidget.Field) bool { return f.Label == "Profession for all rows" })
 	if field == nil {
@@ -178,10 +137,10 @@ func TestWhatHoldsForAllIsAskedOnce(t *testing.T) {
 	field = uitest.Find(desk.Window().Content(), func(f *xwidget.Field) bool { return f.Label == "Organisation for all rows" })
 	field.Control.(*xwidget.Select).OnChanged(xwidget.Option{Value: "RTP"})
 	uitest.Press(t, desk, "Import 2 people")
-	for _, id := range w.ArrivalIDs() {
-		if f := w.Arrival(id).Facts; f.Org != "RTP" || f.Group != "nurse" {
-			t.Errorf("recorded for %s as %s", f.Org, f.Group)
-		}
+	arrivals := expected(t, scheme)
+	expect.Len(t, arrivals, 2)
+	for _, a := range arrivals {
+		expect.Equal(t, []string{a.Org, a.Group}, []string{"RTP", "nurse"})
 	}
 }
 
@@ -211,7 +170,7 @@ func chooseType(t *testing.T, desk *uitest.Desk, supply string) {
 }
 
 func TestAHallGetsOnePostcodeAndItsRentPeriod(t *testing.T) {
-	desk, w, s := put(t, "rooms")
+	desk, scheme, s := put(t, "rooms")
 	s.(ui.Paster).Pasted("Room,Rent\nB1,390\n")
 	fieldLabelled(t, desk, "Postcode for all rows").Control.(*xwidget.TextField).SetText("GU2 7JG")
 	uitest.Picture(t, desk, "import-missing")
@@ -220,8 +179,8 @@ func TestAHallGetsOnePostcodeAndItsRentPeriod(t *testing.T) {
 	expect.Lacks(t, uitest.Said(desk.Page()), "Set the rent cap")
 	fieldLabelled(t, desk, "Rent period").Control.(*xwidget.Select).OnChanged(xwidget.Option{Value: "month"})
 	uitest.Press(t, desk, "Import 1 room")
-	room := w.Room(w.RoomIDs()[0])
-	expect.Equal(t, room.Facts.Outcode, "GU2")
+	room := rooms(t, scheme)[0]
+	expect.Equal(t, room.Outcode, "GU2")
 	expect.Equal(t, room.Week, 90_00)
 	s.(ui.Paster).Pasted("Room,Rent\nC1,390\n") // perhaps another hall
 	uitest.Wants(t, desk.Page(), "column for the postcode")
@@ -238,7 +197,7 @@ func TestWhatIsLeftOutOrUncertainIsShown(t *testing.T) {
 }
 
 func TestANamedListKeepsASecondHallSeparate(t *testing.T) {
-	desk, w, s := put(t, "rooms")
+	desk, scheme, s := put(t, "rooms")
 	s.(ui.Paster).Pasted("Room,Postcode,Rent pw\nB1,GU2 7JG,90\nB2,GU2 7JG,90\n")
 	chooseType(t, desk, "trust")
 	uitest.Press(t, desk, "Import 2 rooms")
@@ -250,15 +209,15 @@ func TestANamedListKeepsASecondHallSeparate(t *testing.T) {
 	chooseType(t, desk, "trust")
 	uitest.Wants(t, desk.Page(), "2 new")
 	uitest.Press(t, desk, "Import 2 rooms")
-	expect.Len(t, w.RoomIDs(), 4)
+	expect.Len(t, rooms(t, scheme), 4)
 }
 
 func TestOnlyThoseWhoCanAddPeopleAreOfferedThatImport(t *testing.T) {
-	desk, _, s := put(t, "arrivals")
-	desk.Person.Roles = marketplace.RoleLead
-	uitest.Lacks(t, s.Content(), "hosts and volunteers")
-	desk.Person.Roles |= marketplace.RoleRegistrar
-	uitest.Wants(t, s.Content(), "hosts and volunteers")
+	scheme := smallscheme.New(t)
+	desk, _ := putOn(t, scheme, scheme.Join("Siân Rees", "RA2", marketplace.RoleLead), "arrivals")
+	uitest.Lacks(t, desk.Page(), "hosts and volunteers")
+	desk, _ = putOn(t, scheme, scheme.Join("Tom Price", "RA2", marketplace.RoleLead|marketplace.RoleRegistrar), "arrivals")
+	uitest.Wants(t, desk.Page(), "hosts and volunteers")
 }
 
 func TestStaysLeadToTheNightsAndCanBeUndone(t *testing.T) {
@@ -289,18 +248,18 @@ func (q queued) Work() *ui.Work { return q.work }
 
 func TestANewListReplacesOneThatIsStillBeingChecked(t *testing.T) {
 	const steps = 3 // reading, recalling and planning
+	scheme := smallscheme.New(t)
 	for done := range steps {
 		for lateBy := range steps + 1 {
 			answers := make(chan func(), 2*steps)
-			desk, w := queued{uitest.New(t), ui.NewWork(t.Context(), func(f func()) { answers <- f })}, markettest.NewWorld(t)
+			desk := queued{scheme.Desk(scheme.Founder), ui.NewWork(t.Context(), func(f func()) { answers <- f })}
 			t.Cleanup(desk.work.Close)
 			deliver := func(n int) {
 				for range n {
 					(<-answers)()
 				}
 			}
-			desk.Time = w.Now()
-			s := importer.New(desk, doer{w.Founder, map[string]string{}}, ui.To(ui.PageImport).Set("what", "arrivals").Set("text", cohort))
+			s := importer.New(desk, inviting{scheme.Founder.Store}, importOf("arrivals").Set("text", cohort))
 			desk.Put(s)
 			deliver(done)
 			late := <-answers
@@ -344,13 +303,13 @@ func TestHostsChecksWaitForOneClick(t *testing.T) {
 }
 
 func TestAWorkplaceCanBeChosenForAllArrivals(t *testing.T) {
-	desk, w, s := put(t, "arrivals")
+	desk, scheme, s := put(t, "arrivals")
 	s.(ui.Paster).Pasted("Name,Arrival date\nAmara Osei,2027-02-08\n")
 	choice := uitest.Find(desk.Page(), func(s *xwidget.Select) bool { return s.Options[0].Label == "Leave it out" })
 	site := choice.Options[1]
 	choice.OnChanged(site)
 	uitest.Press(t, desk, "Import 1 person")
-	expect.Equal(t, w.Arrival(w.ArrivalIDs()[0]).Facts.Site, site.Value)
+	expect.Equal(t, expected(t, scheme)[0].Site, site.Value)
 }
 
 func TestRoomsAreAskedAboutOnceForEachList(t *testing.T) {

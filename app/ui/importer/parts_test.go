@@ -4,18 +4,14 @@ import (
 	"testing"
 
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/importer"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/intake"
 )
 
 func TestAColumnCanBeChosenAsTheLeavingDate(t *testing.T) {
-	desk, store := newSystem(t)
-	screen := importer.New(desk, store, ui.To(ui.PageImport).Set("what", "arrivals"))
-	desk.Put(screen)
+	desk, scheme, screen := put(t, "arrivals")
 	screen.(ui.Paster).Pasted("Name\tRole\tArrival date\tKeys back\nAda Example\tNurse\t14/01/2027\t25/02/2027\n")
 	choice := func() *xwidget.Select {
 		uitest.Unfold(desk.Page())
@@ -24,7 +20,5 @@ func TestAColumnCanBeChosenAsTheLeavingDate(t *testing.T) {
 	choice().OnChanged(xwidget.Option{Value: intake.LeavingDate})
 	expect.Equal(t, choice().Value(), intake.LeavingDate)
 	uitest.Press(t, desk, "Import 1 person")
-	arrivals, err := store.Arrivals(t.Context(), m.ArrivalFilter{})
-	expect.NoError(t, err)
-	expect.Equal(t, arrivals[0].Nights, 42)
+	expect.Equal(t, expected(t, scheme)[0].Nights, 42)
 }

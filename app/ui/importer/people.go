@@ -19,13 +19,6 @@ import (
 	"settle.example/settle/marketplace/safety"
 )
 
-// Inviter is a Store that can invite many people.
-type Inviter interface {
-	// InviteMany saves invitations for a mail merge in a new file, and returns what to tell the user.
-	InviteMany(ctx context.Context, people []marketplace.KnownMember, path string, now marketplace.Instant,
-		progress func(done, all int)) (string, error)
-}
-
 var peopleKind = kind{
 	Kind: imports.People, title: "Import hosts and volunteers", line: "Use the file exported from your sign-up " +
 		"form, or paste offer emails. People’s rooms and offers are imported too",
@@ -72,12 +65,9 @@ func (p planned) accepted() int {
 	return p.plan.Accepted()
 }
 
-func (p planned) apply(ctx context.Context, store *recordingStore, photos offerphotos.Set, progress func(int, int)) (intake.Result, error) {
-	if keeper, ok := store.Store.(offerphotos.Store); ok && p.signUps != nil {
-		return photos.Import(ctx, keeper, store, p.signUps, progress)
-	}
+func (p planned) apply(ctx context.Context, store Store, photos offerphotos.Set, progress func(int, int)) (intake.Result, error) {
 	if p.signUps != nil {
-		return p.signUps.Apply(ctx, store, progress)
+		return photos.Import(ctx, store, p.signUps, progress)
 	}
 	return p.plan.Apply(ctx, store, progress)
 }
@@ -160,8 +150,7 @@ func (p planned) awaitedPeople() string {
 
 // inviteCard appears once the people are members.
 func (s *screen) inviteCard() fyne.CanvasObject {
-	inviter, ok := s.store.(Inviter)
-	if !ok || s.signUps == nil || s.awaitedPeople() != "" || s.result == nil && s.plan.Accepted() > 0 {
+	if s.signUps == nil || s.awaitedPeople() != "" || s.result == nil && s.plan.Accepted() > 0 {
 		return nil
 	}
 	text := "These people do not have to use Settle. Leads can email or phone them and record their answers. " +
@@ -170,17 +159,17 @@ func (s *screen) inviteCard() fyne.CanvasObject {
 		return xwidget.NewBanner(xwidget.BannerWarning, "Invitations", s.invited)
 	}
 	return xwidget.NewTitledCard("Invitations (optional)", xwidget.NewText(xwidget.Body, text),
-		xwidget.NewButton(xwidget.Secondary, "Save invitations", func() { s.askToInvite(inviter) }))
+		xwidget.NewButton(xwidget.Secondary, "Save invitations", s.askToInvite))
 }
 
-func (s *screen) askToInvite(inviter Inviter) {
+func (s *screen) askToInvite() {
 	plan := s.plan
 	deskwork.Load(s.desk, new(ui.Latest), func(ctx context.Context) (copies.Notice, error) {
 		people, err := plan.Members(ctx, s.store)
-		if source, ok := s.store.(safety.Source); ok && err == nil {
-			return safety.Read(ctx, source, copies.ForList, people)
+		if err != nil {
+			return copies.Notice{}, err
 		}
-		return copies.ForEveryone(), err
+		return safety.Read(ctx, s.store, copies.ForList, people)
 	}, func(n copies.Notice) {
 		s.desk.Ask(ui.Question{
 			Title: n.Question, Verb: "Choose where to save", Keep: "Cancel",
@@ -188,18 +177,18 @@ func (s *screen) askToInvite(inviter Inviter) {
 				"Keep the file private, because anyone with a code can use it to join as that person. " +
 				"People who already use Settle or have a valid invitation are not included.",
 		}, func() {
-			s.desk.Save("Save the invitations", "invitations.csv", func(path string) { s.invite(inviter, path) })
+			s.desk.Save("Save the invitations", "invitations.csv", s.invite)
 		})
 	})
 }
 
-func (s *screen) invite(inviter Inviter, path string) {
+func (s *screen) invite(path string) {
 	plan, now := s.plan, marketplace.InstantOf(s.desk.Now())
 	var summary string
 	s.desk.Long("Saving the invitations", func(ctx context.Context, progress func(int, int)) error {
 		people, err := plan.Members(ctx, s.store)
 		if err == nil {
-			summary, err = inviter.InviteMany(ctx, people, path, now, progress)
+			summary, err = s.store.InviteMany(ctx, people, path, now, progress)
 		}
 		return err
 	}, func(err error) {

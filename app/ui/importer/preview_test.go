@@ -11,7 +11,7 @@ import (
 )
 
 func TestEveryRowCanBePreviewedAndTheTimeIsNotCalledADate(t *testing.T) {
-	desk, w, s := put(t, "arrivals")
+	desk, scheme, s := put(t, "arrivals")
 	list := "Name\tProfession\tAirport\tDay of arrival\tETA\n"
 	for i := range 7 {
 		list += fmt.Sprintf("Ada Number%c\tNurse\tLHR\t%d March 2027\t06:30\n", 'a'+i, i+1)
@@ -25,7 +25,7 @@ func TestEveryRowCanBePreviewedAndTheTimeIsNotCalledADate(t *testing.T) {
 	uitest.Press(t, desk, "Preview all 7 people")
 	uitest.Wants(t, desk.Page(), "Ada Numberg", "7 March 2027, 06:30", "Back to summary")
 	uitest.Press(t, desk, "Import 7 people")
-	expect.Len(t, w.ArrivalIDs(), 7)
+	expect.Len(t, expected(t, scheme), 7)
 }
 
 func TestAResidenceIsAskedForItsType(t *testing.T) {

@@ -19,13 +19,17 @@ import (
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/signup"
 )
 
-// Store receives the rows. If it is also an [intake.Lister], it recognises people without a reference.
+// Store receives the rows and their photos, and invites the people in them.
 type Store interface {
-	intake.UndoStore
-	Members(ctx context.Context) ([]marketplace.MemberRow, error)
+	offerphotos.Store
+	safety.Source
+	// InviteMany saves invitations for a mail merge in a new file, and returns what to tell the user.
+	InviteMany(ctx context.Context, people []marketplace.KnownMember, path string, now marketplace.Instant,
+		progress func(done, all int)) (string, error)
 }
 
 type screen struct {

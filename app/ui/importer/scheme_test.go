@@ -1,0 +1,59 @@
+package importer_test
+
+import (
+	"context"
+	"testing"
+
+	"settle.example/settle/app/mailmerge"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/importer"
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/smallscheme"
+	"settle.example/settle/internal/test/storetest"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+// inviting is a real store that saves invitations as the window does, but without this computer's addresses.
+type inviting struct{ *sqlite.Store }
+
+func (s inviting) InviteMany(ctx context.Context, people []m.KnownMember, path string, now m.Instant, progress func(int, int)) (string, error) {
+	job := mailmerge.Job{People: people, Path: path, Until: m.InstantOf(now.Time().AddDate(0, 0, mailmerge.Days)), Progress: progress}
+	n, err := job.Run(ctx, s.Store)
+	return job.Summary(n), err
+}
+
+func importOf(what string) ui.Route { return ui.To(ui.PageImport).Set("what", what) }
+
+// put opens an import on the founder's computer of a new scheme.
+func put(t *testing.T, what string) (*uitest.Desk, *smallscheme.Scheme, ui.Screen) {
+	t.Helper()
+	scheme := smallscheme.New(t)
+	desk, screen := putOn(t, scheme, scheme.Founder, what)
+	return desk, scheme, screen
+}
+
+func putOn(t *testing.T, scheme *smallscheme.Scheme, on *storetest.Computer, what string) (*uitest.Desk, ui.Screen) {
+	t.Helper()
+	desk := scheme.Desk(on)
+	t.Cleanup(func() { expect.Len(t, desk.Failed, 0) })
+	screen := importer.New(desk, inviting{on.Store}, importOf(what))
+	desk.Put(screen)
+	return desk, screen
+}
+
+// expected returns the arrivals whose records are open.
+func expected(t *testing.T, scheme *smallscheme.Scheme) []m.ArrivalRow {
+	t.Helper()
+	arrivals, err := scheme.Founder.Arrivals(t.Context(), m.ArrivalFilter{})
+	expect.NoError(t, err)
+	return arrivals
+}
+
+func rooms(t *testing.T, scheme *smallscheme.Scheme) []m.RoomRow {
+	t.Helper()
+	all, err := scheme.Founder.Rooms(t.Context(), m.RoomFilter{})
+	expect.NoError(t, err)
+	return all
+}

@@ -14,6 +14,7 @@ import (
 // Limits on a workbook.
 const (
 	maxUnpacked = 256 << 20
+	maxTags     = 32 << 20 // in all parts, which bounds the time that reading takes
 	maxIndex    = 2 << 20  // bytes of a part that lists sheets or other parts
 	maxStyles   = 32 << 20 // bytes
 	maxShared   = 40 << 20 // bytes of memory for the texts that cells share
@@ -25,6 +26,7 @@ type Workbook struct {
 	name     string // of the file, for messages
 	files    map[string]*zip.File
 	unread   int64             // bytes that may still be unpacked, since many sheets can name one part
+	tags     int               // read so far
 	parts    map[string]string // paths, by the ID and by the type of their relationship
 	Sheets   []Sheet
 	From1904 bool
@@ -84,7 +86,12 @@ func (w *Workbook) scan(part string, limit uint64, visit func(*tag) error) error
 		return err
 	}
 	counted := &io.LimitedReader{R: r, N: w.unread}
-	err = eachTag(counted, visit)
+	err = eachTag(counted, func(t *tag) error {
+		if w.tags++; w.tags > maxTags {
+			return errTooMuchData
+		}
+		return visit(t)
+	})
 	w.unread = counted.N
 	return cmp.Or(err, r.Close())
 }

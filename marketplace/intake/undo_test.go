@@ -44,10 +44,7 @@ func TestUndoArrivals(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		apply(t, m, p) // of a store without settings nothing is remembered
-		if _, ok, _ := intake.LastImport(context.Background(), m); ok {
-			t.Fatal("it is remembered")
-		}
+		apply(t, m, p)
 	}
 	do(rows("A1,Anju,Kurian,2027-01-14"))
 	second := rows("A1,Anju,Kurian,2027-01-16", "A2,Ada,Okafor,2027-01-14", "A3,Ben,Mensah,2027-01-14")

@@ -40,12 +40,13 @@ var garbled = regexp.MustCompile(strings.Join([]string{
 	`\pL[–—“”®™]\p{Ll}`,                         // Pe–a, Ram—n, Beno”t
 	`\p{Ll}[ŽŠŒŸÊÕ]|\pL[ŽŠŒŸÊÕ]\pL?\p{Ll}`,      // JosŽ, MŸller, OÕBrien
 	`\p{Ll}‘(l|\PL|$)|œ[^iu]`,                   // Zo‘, No‘l, Raœl
+	`[cfrt]’(a\b|[gn])`,                         // Garc’a, Mart’nez
 	`(?i:[b-df-hj-npqstv-z]š[b-df-hj-np-tv-z])`, // Bjšrn
 	`[À-ÿ]{4}`, // another alphabet
 }, "|"))
 
 // rejectGarbledNames gives a problem to each row with an accented name, once one name shows that the code page is wrong.
-// The others cannot be judged alone: Mar’a, which was María, looks like Sa’id.
+// The others cannot be judged alone: D’az, which was Díaz, looks like D’souza.
 func (p *Plan) rejectGarbledNames(rows []*Row) {
 	if !p.table.assumedWindows {
 		return

@@ -31,7 +31,8 @@ func TestANameInAnotherCodePageIsRejected(t *testing.T) {
 	o := newOffice(t)
 	for in, names := range map[encoding.Encoding]string{
 		charmap.Macintosh: "José Rizal;Léa Roux;Émile Roy;Maria Peña;Ramón Cruz;Raúl Vega;Zoë Hart;Noël Hart;Siân Rees;Ana Müller;" +
-			"Björn Berg;François Roy;Hélène Roy;Benoît Roy;Jérôme Roy;João Silva;Tomás Cruz;Una O’Brien;Søren Dahl;Pär Lund",
+			"Björn Berg;François Roy;Hélène Roy;Benoît Roy;Jérôme Roy;João Silva;Tomás Cruz;Una O’Brien;Søren Dahl;Pär Lund;" +
+			"Ana García;Ana Martínez;Ana Rodríguez",
 		charmap.Windows1250:   "Tomasz Żak;Łukasz Wąs",
 		charmap.Windows1251:   "Олена Коваль",
 		charmap.Windows1253:   "Νίκος Παππάς",
@@ -64,11 +65,11 @@ func TestNamesFromWindowsAreKept(t *testing.T) {
 
 func TestADoubtfulNameIsQuotedOrRejectedWithTheOthers(t *testing.T) {
 	o := newOffice(t)
-	_, said := o.outcome(t, "arrivals", savedAs(t, charmap.Macintosh, listOfNames("María Cruz")))
-	expect.Contains(t, said, "Check the spelling of “Mar’a”. If any letters are wrong, save the file as .xlsx or “CSV UTF-8”.")
-	imported, said := o.outcome(t, "arrivals", savedAs(t, charmap.Macintosh, listOfNames("María Cruz", "José Rizal")))
+	_, said := o.outcome(t, "arrivals", savedAs(t, charmap.Macintosh, listOfNames("Ana Díaz")))
+	expect.Contains(t, said, "Check the spelling of “D’az”. If any letters are wrong, save the file as .xlsx or “CSV UTF-8”.")
+	imported, said := o.outcome(t, "arrivals", savedAs(t, charmap.Macintosh, listOfNames("Ana Díaz", "José Rizal")))
 	expect.Len(t, imported, 0)
-	expect.Contains(t, said, "2 rows (for example, line 2): The name “Mar’a Cruz” may be wrong")
+	expect.Contains(t, said, "2 rows (for example, line 2): The name “Ana D’az” may be wrong")
 }
 
 func TestHostsVolunteersAndManagersAreNotGarbledEither(t *testing.T) {

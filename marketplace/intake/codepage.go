@@ -53,7 +53,7 @@ func (p *Plan) rejectGarbledNames(rows []*Row) {
 	}
 	var columns []int
 	for key, column := range p.Reading.Mapping {
-		if field := fieldOf(key); kindOfKey[field] == isPerson || otherNames[field] {
+		if p.isName(fieldOf(key)) {
 			columns = append(columns, column)
 		}
 	}
@@ -78,3 +78,7 @@ func (p *Plan) rejectGarbledNames(rows []*Row) {
 
 // otherNames are the fields for people whom a row is not about.
 var otherNames = wordSet("host host_name lead pastoral manager supervisor")
+
+func (p *Plan) isName(field string) bool {
+	return kindOfKey[field] == isPerson || otherNames[field] || p.one == directoryEntry && field == "title"
+}

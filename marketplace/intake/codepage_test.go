@@ -12,6 +12,7 @@ import (
 	"golang.org/x/text/encoding/unicode"
 
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/intake"
 )
 
 const saveAgain = "Save the original list as .xlsx or “CSV UTF-8”"
@@ -83,4 +84,14 @@ func TestHostsVolunteersAndManagersAreNotGarbledEither(t *testing.T) {
 		expect.Len(t, imported, 0, kind)
 		expect.Contains(t, said, saveAgain, kind)
 	}
+}
+
+func TestAGarbledNameIsKeptOutOfTheDirectory(t *testing.T) {
+	o, file := newOffice(t), savedAs(t, charmap.Macintosh, "Name,Category\nCafé Welcome,Service\nOak Surgery,Service\n")
+	table, err := intake.ReadList("list.csv", file, "", intake.DirectoryColumns)
+	expect.NoError(t, err)
+	p, err := intake.Directory(t.Context(), o.store, table, nil, o.answers)
+	expect.NoError(t, err)
+	expect.Len(t, p.Commands, 1)
+	expect.Contains(t, p.Rejected[0].Reason, saveAgain)
 }

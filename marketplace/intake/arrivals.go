@@ -3,6 +3,7 @@ package intake
 import (
 	"cmp"
 	"context"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -10,7 +11,6 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/feature/resident"
-	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace"
 	helpers "settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/written"
@@ -60,10 +60,7 @@ func Arrivals(ctx context.Context, store Doer, t *Table, o ArrivalOptions) (*Pla
 		p.Remarks = append(p.Remarks, Remark{Text: "Settle cannot find people’s names in this list. " +
 			"If the list has names, select the column that contains them."})
 	}
-	recorded := &recordedLandings{}
-	if here, ok := store.(Lister); ok {
-		recorded.load = func() ([]marketplace.KnownArrival, error) { return here.KnownArrivals(ctx) }
-	}
+	recorded := &recordedLandings{load: func() ([]marketplace.KnownArrival, error) { return store.KnownArrivals(ctx) }}
 	takeOff := slices.IndexFunc(t.Header, takeOffHeading.MatchString)
 	var people staff
 	if slices.ContainsFunc(journeyColumns, func(c Column) bool { return read.says(c.Field) }) {

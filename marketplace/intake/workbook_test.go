@@ -95,7 +95,7 @@ func TestEachCellHasItsOwnFormat(t *testing.T) {
 		{`hh:mm`, "0.857638", "20:35"},
 	} {
 		sheet := rawRow("Name", "Notes") + strings.Repeat(rawRow("Mina", "<c><v>7</v></c>"), 250) + rawRow("Tayo", `<c s="2"><v>`+c[1]+"</v></c>")
-		table, err := intake.Read("list", rawBook(t, sheet, c[0]), "")
+		table, err := intake.ReadList("list", rawBook(t, sheet, c[0]), "", nil)
 		expect.NoError(t, err)
 		expect.Equal(t, []string{table.Rows[0].Cells[1], table.Rows[250].Cells[1]}, []string{"7", c[2]}, c[0])
 	}
@@ -154,6 +154,8 @@ func TestLimitsApplyWhileReading(t *testing.T) {
 		"links over everything": {
 			rawBook(t, strings.Repeat(rawRow("a", "b"), 20_000)+strings.Repeat(`<hyperlink ref="A1:XFD1048576" r:id="web"/>`, 70_000), ""), "<nil>",
 		},
+		"one endless text":         {rawBook(t, rawRow(strings.Repeat("a", 8<<20)), ""), "too large"},
+		"tags that never end":      {rawBook(t, strings.Repeat("<a>", 2<<20), ""), "damaged"},
 		"one wide line":            {[]byte(strings.Repeat("a,", 4<<20)), "200 columns"},
 		"lines after a stray mark": {[]byte("a,b\n\"" + strings.Repeat("a\n", 4<<20)), "100,000 rows"},
 	} {

@@ -23,11 +23,13 @@ import (
 	"settle.example/settle/marketplace/signup"
 )
 
-// Store receives the rows. If it is also an [intake.Lister], it recognises people without a reference.
+// Store receives the rows and their photos, and invites the people in them.
 type Store interface {
-	intake.UndoStore
+	offerphotos.Store
 	thanks.Source
-	Members(ctx context.Context) ([]marketplace.MemberRow, error)
+	// InviteMany saves invitations for a mail merge in a new file, and returns what to tell the user.
+	InviteMany(ctx context.Context, people []marketplace.KnownMember, path string, now marketplace.Instant,
+		progress func(done, all int)) (string, error)
 }
 
 type screen struct {

@@ -140,7 +140,7 @@ func (all latestTicks) add(r *offerReader, f *marketplace.OfferFacts) {
 }
 
 // closeUnticked plans to close the offers that volunteers no longer tick. Their matches continue.
-func (p *Plan) closeUnticked(ctx context.Context, store Doer, latest latestTicks) error {
+func (p *Plan) closeUnticked(ctx context.Context, store Store, latest latestTicks) error {
 	var answers []*ticks
 	for _, t := range latest {
 		if at := p.stamps[t.source.Line]; !t.rejected && (at == 0 || at >= p.memory.Answered(t.volunteer)) {

@@ -27,7 +27,7 @@ func (p *Plan) Result() Result {
 // fails, it stops between transactions and returns what was stored. Calling Apply again, or importing the file again,
 // continues from there; [LastImport] allows an undo. A row that is refused because of a change since planning is added
 // to p.Rejected.
-func (p *Plan) Apply(ctx context.Context, store Doer, progress func(done, all int)) (Result, error) {
+func (p *Plan) Apply(ctx context.Context, store Store, progress func(done, all int)) (Result, error) {
 	if err := p.addHosts(ctx, store); err != nil {
 		return p.result(), err
 	}

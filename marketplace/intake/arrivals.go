@@ -40,7 +40,7 @@ type ArrivalOptions struct {
 
 // Arrivals plans an import of arrivals with a dry run, and changes nothing. Names, contacts and unrecognised values are
 // sealed to the leads of the arrival's organisation.
-func Arrivals(ctx context.Context, store Doer, t *Table, o ArrivalOptions) (*Plan, error) {
+func Arrivals(ctx context.Context, store Store, t *Table, o ArrivalOptions) (*Plan, error) {
 	read, err := readingFor(t, ArrivalColumns, o.Mapping, o.Answers)
 	if err != nil {
 		return nil, err

@@ -23,7 +23,7 @@ var aboutRecruits = regexp.MustCompile(`\b(flight|landing|lands|arrival|arrives|
 
 // Directory plans an import of directory entries with a dry run, and changes nothing. A nil mapping is detected. The
 // organisation "system" is the whole system.
-func Directory(ctx context.Context, store Doer, t *Table, m Mapping, a Answers) (*Plan, error) {
+func Directory(ctx context.Context, store Store, t *Table, m Mapping, a Answers) (*Plan, error) {
 	if len(t.Rows) > maxDirectoryRows {
 		return nil, invalid("%s has more than %s rows. Keep only the entries that new colleagues need.", t.Name, thousands(maxDirectoryRows))
 	}

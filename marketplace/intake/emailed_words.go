@@ -39,7 +39,7 @@ func (p *Plan) quoteEmails() {
 }
 
 // keepWords saves those words as notes. The room of a host who is waiting to be added holds her note until then.
-func (s *SignUps) keepWords(ctx context.Context, store Doer) error {
+func (s *SignUps) keepWords(ctx context.Context, store Store) error {
 	members, err := indexMembers(ctx, store)
 	if err != nil {
 		return err
@@ -69,7 +69,7 @@ func (s *SignUps) keepWords(ctx context.Context, store Doer) error {
 }
 
 // recordOf returns the member whom a saved row is about, or else their room, or zero.
-func (s *SignUps) recordOf(ctx context.Context, store Doer, members *memberIndex, r *reader) (none marketplace.ID, _ error) {
+func (s *SignUps) recordOf(ctx context.Context, store Store, members *memberIndex, r *reader) (none marketplace.ID, _ error) {
 	name, email := r.fullName(), r.memberEmail()
 	org := members.orgOf(r, name, r.org("trust_ods", s.answers.Org, namesIn(r.read.reference).trust))
 	if host, _ := (&hostList{members: members}).hostOf(name, org, email, r.text("phone")); host != nil {

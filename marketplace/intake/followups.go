@@ -62,7 +62,7 @@ func (p *Plan) askAboutFollowUps(r *row) {
 }
 
 // followUp does the follow-ups of the saved rows. Each row's come in separate transactions, to build on each other.
-func (p *Plan) followUp(ctx context.Context, store Doer) error {
+func (p *Plan) followUp(ctx context.Context, store Store) error {
 	for {
 		var round []marketplace.Command
 		var rows []*row

@@ -38,7 +38,7 @@ func (r *reader) referenceKey(of marketplace.AggregateKind, source, org, ref str
 }
 
 // useFormerKeys gives a row a former key if only that one has a record. taken has the lines that use each key.
-func useFormerKeys(ctx context.Context, store Doer, rows []row, taken map[[16]byte]int) error {
+func useFormerKeys(ctx context.Context, store Store, rows []row, taken map[[16]byte]int) error {
 	for batch := range slices.Chunk(rows, batchRows) {
 		if !slices.ContainsFunc(batch, func(r row) bool { return len(r.formerKeys) > 0 }) {
 			continue

@@ -45,7 +45,7 @@ type listedRoom struct {
 }
 
 // newHostList returns nil for a list that says nothing about hosts.
-func newHostList(ctx context.Context, store Doer, t *Table, read *Reading, o *RoomOptions) (l *hostList, err error) {
+func newHostList(ctx context.Context, store Store, t *Table, read *Reading, o *RoomOptions) (l *hostList, err error) {
 	if !slices.ContainsFunc([]string{"email", "phone", "host", "host:given", "host:family"}, read.says) {
 		return nil, nil
 	}

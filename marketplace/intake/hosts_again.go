@@ -22,7 +22,7 @@ type hostedRoom struct {
 	address string // folded; empty if it is not known
 }
 
-func (l *hostList) indexRooms(ctx context.Context, store Doer) error {
+func (l *hostList) indexRooms(ctx context.Context, store Store) error {
 	homes, err := store.Homes(ctx)
 	l.addresses = map[marketplace.ID]string{}
 	for _, h := range homes {

@@ -24,7 +24,7 @@ func read(t testing.TB, text string) *intake.Table {
 }
 
 // planInHomes is [intake.Rooms] for a user who answers that rooms without a host or type are in homes.
-func planInHomes(ctx context.Context, s intake.Doer, table *intake.Table, o intake.RoomOptions) (*intake.Plan, error) {
+func planInHomes(ctx context.Context, s intake.Store, table *intake.Table, o intake.RoomOptions) (*intake.Plan, error) {
 	p, err := intake.Rooms(ctx, s, table, o)
 	if err != nil || !slices.Contains(p.Asks, intake.AskSupply) {
 		return p, err

@@ -25,12 +25,12 @@ var PeopleColumns = []Column{
 
 // People plans an import of hosts and volunteers with a dry run, and changes nothing. An email address says who is who,
 // so namesakes are two people. m is nil to detect the columns.
-func People(ctx context.Context, store Doer, t *Table, m Mapping, a Answers) (*Plan, error) {
+func People(ctx context.Context, store Store, t *Table, m Mapping, a Answers) (*Plan, error) {
 	return planPeople(ctx, store, t, m, a, nil)
 }
 
 // planPeople is [People] for a list in which the members on some lines are already known.
-func planPeople(ctx context.Context, store Doer, t *Table, m Mapping, a Answers, known map[int]*marketplace.KnownMember) (*Plan, error) {
+func planPeople(ctx context.Context, store Store, t *Table, m Mapping, a Answers, known map[int]*marketplace.KnownMember) (*Plan, error) {
 	read, err := readingFor(t, PeopleColumns, m, a)
 	if err != nil {
 		return nil, err
@@ -59,7 +59,7 @@ func planPeople(ctx context.Context, store Doer, t *Table, m Mapping, a Answers,
 }
 
 // Members returns the members whom a plan of people has matched or added. Call it after Apply.
-func (p *Plan) Members(ctx context.Context, store Doer) ([]marketplace.KnownMember, error) {
+func (p *Plan) Members(ctx context.Context, store Store) ([]marketplace.KnownMember, error) {
 	members, err := indexMembers(ctx, store)
 	var all []marketplace.KnownMember
 	for _, c := range p.people {
@@ -301,7 +301,7 @@ type inspection func(marketplace.View) error
 // Decide implements marketplace.Command.
 func (read inspection) Decide(v marketplace.View) ([]marketplace.Draft, error) { return nil, read(v) }
 
-func indexMembers(ctx context.Context, store Doer) (*memberIndex, error) {
+func indexMembers(ctx context.Context, store Store) (*memberIndex, error) {
 	x := &memberIndex{byEmail: map[string]*marketplace.KnownMember{}, byName: map[string][]*marketplace.KnownMember{}}
 	var all []marketplace.KnownMember
 	_, err := store.Do(ctx, inspection(func(v marketplace.View) (err error) {

@@ -11,7 +11,7 @@ import (
 
 // followMergedHosts gives a row the room that was listed under its own email address. A merged host may have two rooms
 // with one title and postcode, and the row must not change the other.
-func (p *Plan) followMergedHosts(ctx context.Context, store Doer, rows []row) error {
+func (p *Plan) followMergedHosts(ctx context.Context, store Store, rows []row) error {
 	_, err := store.Do(ctx, inspection(func(v marketplace.View) error {
 		merges, err := v.Index().Merges()
 		used := map[marketplace.ID]bool{}

@@ -26,7 +26,7 @@ type departure struct {
 	now string // their organisation
 }
 
-func readOtherTrusts(ctx context.Context, store Doer, rows []row) (*otherTrusts, error) {
+func readOtherTrusts(ctx context.Context, store Store, rows []row) (*otherTrusts, error) {
 	x := &otherTrusts{moved: map[marketplace.ID]*marketplace.Arrival{}}
 	var instants []marketplace.Instant
 	for i := range rows {

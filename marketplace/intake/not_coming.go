@@ -65,7 +65,7 @@ func (r *arrivalReader) hasLostLanding(wasUnread bool) bool {
 }
 
 // planReminders follows the dry run. It cancels nothing, because the list may be wrong.
-func (p *Plan) planReminders(ctx context.Context, store Doer, all []setback) error {
+func (p *Plan) planReminders(ctx context.Context, store Store, all []setback) error {
 	if len(all) == 0 {
 		return nil
 	}
@@ -107,7 +107,7 @@ func (d *arrivalIndex) recordOf(s *setback) *marketplace.KnownArrival {
 }
 
 // standingPlans names the beds and volunteers of a guest who is not known to have arrived.
-func standingPlans(ctx context.Context, store Doer, guest marketplace.ID, needsFlight bool) (plans []string, _ error) {
+func standingPlans(ctx context.Context, store Store, guest marketplace.ID, needsFlight bool) (plans []string, _ error) {
 	j, err := store.Journey(ctx, guest)
 	movedIn := slices.ContainsFunc(j.Beds(), func(b marketplace.JourneyBed) bool { return !b.ArrivedOn.IsZero() })
 	wasMet := slices.ContainsFunc(j.Pairings(), func(h marketplace.JourneyPairing) bool {
@@ -159,7 +159,7 @@ func (p *Plan) planReminder(v marketplace.View, guest *marketplace.KnownArrival,
 }
 
 // remind saves the reminders. One that is already saved writes nothing.
-func (p *Plan) remind(ctx context.Context, store Doer) error {
+func (p *Plan) remind(ctx context.Context, store Store) error {
 	for _, reminder := range p.Reminders {
 		if _, err := store.Do(ctx, reminder); err != nil {
 			return err

@@ -75,7 +75,7 @@ func Volunteers(members []marketplace.MemberRow) func(name, org string) (marketp
 }
 
 // Offers plans an import of offers with a dry run, and changes nothing.
-func Offers(ctx context.Context, store Doer, t *Table, o OfferOptions) (*Plan, error) {
+func Offers(ctx context.Context, store Store, t *Table, o OfferOptions) (*Plan, error) {
 	read, err := readingFor(t, OfferColumns, o.Mapping, o.Answers)
 	if err != nil {
 		return nil, err

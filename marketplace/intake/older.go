@@ -10,7 +10,7 @@ import (
 )
 
 // warnOfOlderVersions names the leads whose computers may ignore something that the list says.
-func (p *Plan) warnOfOlderVersions(ctx context.Context, store Doer) error {
+func (p *Plan) warnOfOlderVersions(ctx context.Context, store Store) error {
 	feature, used := p.newerFeature()
 	if !used {
 		return nil

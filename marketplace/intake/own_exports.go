@@ -30,7 +30,7 @@ func (t *Table) hasLayout(headings []string) bool {
 
 // ownRecords returns, by line, the records whose IDs are a list's references. Only an export from this system has those.
 func ownRecords[T any](
-	ctx context.Context, store Doer, t *Table, read *Reading, get func(marketplace.View, marketplace.ID) (*T, error),
+	ctx context.Context, store Store, t *Table, read *Reading, get func(marketplace.View, marketplace.ID) (*T, error),
 ) (map[int]*T, error) {
 	column, hasReferences := read.Mapping["ref"]
 	if !hasReferences {

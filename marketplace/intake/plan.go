@@ -182,7 +182,7 @@ func (p *Plan) remark(r *Row, text string) { p.Remarks = append(p.Remarks, Remar
 // gather parses the rows and makes a dry run of each. read returns a row's reader, with any error, its command, and its
 // import key, which must be unique. one names the kind of record. The key is zero, in the command too, if the row has
 // no stable reference; a row number is not one.
-func (p *Plan) gather(ctx context.Context, store Doer, one string, read func(*Row) (*reader, marketplace.Command, [16]byte)) error {
+func (p *Plan) gather(ctx context.Context, store Store, one string, read func(*Row) (*reader, marketplace.Command, [16]byte)) error {
 	p.one = one
 	rows, seen := p.parse(read)
 	err := useFormerKeys(ctx, store, rows, seen)
@@ -351,7 +351,7 @@ func (p *Plan) screen() []*Row {
 }
 
 // try makes a dry run of the rows.
-func (p *Plan) try(ctx context.Context, store Doer, rows []row) error {
+func (p *Plan) try(ctx context.Context, store Store, rows []row) error {
 	for len(rows) > 0 {
 		if err := ctx.Err(); err != nil {
 			return stopped(err)
@@ -470,7 +470,7 @@ type outcome struct {
 }
 
 // run does commands in one transaction, as the command that as makes of their batch.
-func run(ctx context.Context, store Doer, all []marketplace.Command, as func(marketplace.Batch) marketplace.Command) ([]outcome, marketplace.Receipt, error) {
+func run(ctx context.Context, store Store, all []marketplace.Command, as func(marketplace.Batch) marketplace.Command) ([]outcome, marketplace.Receipt, error) {
 	outcomes := make([]outcome, len(all))
 	batch := marketplace.Batch{Commands: all, Each: func(i int, drafts []marketplace.Draft, err error) {
 		outcomes[i] = outcome{drafts: len(drafts), birth: len(drafts) > 0 && recordOf(drafts).IsZero(), err: err}

@@ -29,7 +29,7 @@ type hostsTitle struct {
 }
 
 // withholdDetails follows the matching of rooms, which needs their titles as the list gives them.
-func (p *Plan) withholdDetails(ctx context.Context, store Doer, rows []row) error {
+func (p *Plan) withholdDetails(ctx context.Context, store Store, rows []row) error {
 	if p.one != "room" {
 		return nil
 	}
@@ -78,7 +78,7 @@ func (r *row) readHome(v marketplace.View) (err error) {
 	return err
 }
 
-func (w *withholder) readRooms(ctx context.Context, store Doer) error {
+func (w *withholder) readRooms(ctx context.Context, store Store) error {
 	rooms, err := store.Rooms(ctx, marketplace.RoomFilter{})
 	if err != nil {
 		return err

@@ -61,7 +61,7 @@ type titleMatch struct {
 type evidence func(*titledRow, *marketplace.RoomRow) bool
 
 // findByTitles returns the rows whose rooms are not in doubt, and rejects the others.
-func (p *Plan) findByTitles(ctx context.Context, store Doer, rows []row) ([]row, error) {
+func (p *Plan) findByTitles(ctx context.Context, store Store, rows []row) ([]row, error) {
 	if p.hostList == nil {
 		return rows, nil
 	}

@@ -12,7 +12,7 @@ import (
 )
 
 // recognise matches rows to stored records and sets the ids in their commands. It returns the rows for the dry run.
-func (p *Plan) recognise(ctx context.Context, store Doer, rows []row) ([]row, error) {
+func (p *Plan) recognise(ctx context.Context, store Store, rows []row) ([]row, error) {
 	if len(rows) == 0 {
 		return rows, nil
 	}
@@ -220,7 +220,7 @@ func (d *arrivalIndex) alike(p *person) *marketplace.KnownArrival {
 
 // recogniseRooms finds rooms by organisation, outcode and title where their rows have no reference. Of several that are
 // called the same it is the one with the same rent, else the next.
-func (p *Plan) recogniseRooms(ctx context.Context, store Doer, rows []row) error {
+func (p *Plan) recogniseRooms(ctx context.Context, store Store, rows []row) error {
 	type place struct{ org, outcode, title string }
 	var known map[place][]marketplace.RoomRow
 	for i := range rows {
@@ -253,7 +253,7 @@ func (p *Plan) recogniseRooms(ctx context.Context, store Doer, rows []row) error
 }
 
 // recogniseOffers finds offers by volunteer and kind where their rows have no reference.
-func recogniseOffers(ctx context.Context, store Doer, rows []row) error {
+func recogniseOffers(ctx context.Context, store Store, rows []row) error {
 	type help struct {
 		volunteer marketplace.ID
 		kind      marketplace.OfferKind

@@ -50,7 +50,7 @@ const howToNameList = "If this is a different building, enter a list name, like 
 
 // Rooms plans an import of rooms with a dry run, and changes nothing. A room goes live with its guards pending, and
 // the leads manage it. A room over its area's cap, or without a rent, is rejected, but see [AskDraft].
-func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, error) {
+func Rooms(ctx context.Context, store Store, t *Table, o RoomOptions) (*Plan, error) {
 	read, err := readingFor(t, RoomColumns, o.Mapping, o.Answers)
 	if err != nil {
 		return nil, err

@@ -8,7 +8,7 @@ import (
 )
 
 // RoomsAndHosts is [Rooms], but it also adds new hosts and corrects contact details, if the user may. One undo reverts both.
-func RoomsAndHosts(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, error) {
+func RoomsAndHosts(ctx context.Context, store Store, t *Table, o RoomOptions) (*Plan, error) {
 	alone, err := Rooms(ctx, store, t, o)
 	if err != nil || len(alone.newHosts) == 0 {
 		return alone, err
@@ -33,7 +33,7 @@ func RoomsAndHosts(ctx context.Context, store Doer, t *Table, o RoomOptions) (*P
 }
 
 // planHosts reads the rows that have a new or corrected host as a list of people.
-func (p *Plan) planHosts(ctx context.Context, store Doer, a Answers) (*Plan, error) {
+func (p *Plan) planHosts(ctx context.Context, store Store, a Answers) (*Plan, error) {
 	t, m := *p.table, Mapping{}
 	t.LeftOut = nil
 	t.Rows = slices.DeleteFunc(slices.Clone(t.Rows), func(r Row) bool { return !p.newHosts[r.Line] })
@@ -80,7 +80,7 @@ func (p *Plan) takeHosts(hosts *Plan) {
 }
 
 // addHosts applies the plan's hosts, and then plans its rooms again, because they need their hosts' IDs.
-func (p *Plan) addHosts(ctx context.Context, store Doer) error {
+func (p *Plan) addHosts(ctx context.Context, store Store) error {
 	if p.replan == nil {
 		return nil
 	}

@@ -18,7 +18,7 @@ import (
 // An office imports lists on 20 December 2026.
 type office struct {
 	ref      *assets.Reference
-	store    intake.Doer
+	store    intake.Store
 	arrivals intake.ArrivalOptions
 	rooms    intake.RoomOptions
 	offers   intake.OfferOptions

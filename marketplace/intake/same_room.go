@@ -23,7 +23,7 @@ type OtherRoom struct {
 func (o OtherRoom) Field() string { return AskSameRoom + ":" + strconv.Itoa(o.Line) }
 
 // askIfSameRooms follows all matching. It guesses nothing, because a wrong match would send a guest to another house.
-func (p *Plan) askIfSameRooms(ctx context.Context, store Doer, rows []row) ([]row, error) {
+func (p *Plan) askIfSameRooms(ctx context.Context, store Store, rows []row) ([]row, error) {
 	if p.one != "room" {
 		return rows, nil
 	}
@@ -72,7 +72,7 @@ func (r *row) isOnlyTitled() bool {
 }
 
 // addingRooms returns the rows that would add a room, and the stored rooms that the others are about.
-func addingRooms(ctx context.Context, store Doer, rows []row) (adding []*row, matched map[marketplace.ID]bool, _ error) {
+func addingRooms(ctx context.Context, store Store, rows []row) (adding []*row, matched map[marketplace.ID]bool, _ error) {
 	matched = map[marketplace.ID]bool{}
 	err := inspect(ctx, store, func(v marketplace.View) (err error) {
 		for i := 0; i < len(rows) && err == nil; i++ {

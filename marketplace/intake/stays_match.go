@@ -80,7 +80,7 @@ func (l *stayList) idFor(name string, f *marketplace.StayImported) marketplace.I
 	return l.ids[name]
 }
 
-func (l *stayList) match(ctx context.Context, store Doer) error {
+func (l *stayList) match(ctx context.Context, store Store) error {
 	if err := l.readRecords(ctx, store); err != nil {
 		return err
 	}
@@ -134,7 +134,7 @@ func (l *stayList) matchRow(r *stayRow) error {
 	return nil
 }
 
-func (l *stayList) readRecords(ctx context.Context, store Doer) (err error) {
+func (l *stayList) readRecords(ctx context.Context, store Store) (err error) {
 	l.hosts, l.rooms = map[string][]*marketplace.KnownMember{}, map[string][]marketplace.ID{}
 	l.byPrivateTitle = map[string][]marketplace.ID{}
 	l.sealed, l.used = map[string]bool{}, map[marketplace.ID]bool{}

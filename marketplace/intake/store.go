@@ -7,8 +7,8 @@ import (
 	"settle.example/settle/marketplace/directory"
 )
 
-// Doer is the store that an import is planned against, applied to and undone in.
-type Doer interface {
+// Store is what an import is planned against, applied to and undone in.
+type Store interface {
 	Settings
 	directory.Source
 	Do(ctx context.Context, c marketplace.Command) (marketplace.Receipt, error)

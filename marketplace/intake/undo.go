@@ -69,7 +69,7 @@ func (l *Last) save(ctx context.Context, store Settings) error {
 }
 
 // remember records a transaction's range of entries. The first starts a new import.
-func (p *Plan) remember(ctx context.Context, store Doer, r marketplace.Receipt) error {
+func (p *Plan) remember(ctx context.Context, store Store, r marketplace.Receipt) error {
 	if len(r.Refs) == 0 {
 		return nil
 	}
@@ -111,7 +111,7 @@ type Stays struct {
 // Undo reverts the import, newest rows first, and calls progress, if set, after each transaction. It keeps records that
 // have changed since or are in use, and another Undo tries those again. If ctx ends it stops between transactions, and
 // another Undo continues.
-func (l *Last) Undo(ctx context.Context, store Doer, progress func(done, all int)) (u Undone, _ error) {
+func (l *Last) Undo(ctx context.Context, store Store, progress func(done, all int)) (u Undone, _ error) {
 	others, err := Imports(ctx, store)
 	if err != nil {
 		return u, err
@@ -152,7 +152,7 @@ func (l *Last) Undo(ctx context.Context, store Doer, progress func(done, all int
 	return u, nil
 }
 
-func (l *Last) undoRun(ctx context.Context, store Doer, run [2]uint64, others []Last) (taken []marketplace.ID, kept []Stays, _ error) {
+func (l *Last) undoRun(ctx context.Context, store Store, run [2]uint64, others []Last) (taken []marketplace.ID, kept []Stays, _ error) {
 	back := marketplace.TakeBack{Device: l.device(), From: run[0], To: run[1]}
 	back.Each = func(id marketplace.ID, err error) {
 		if err == nil {
@@ -183,7 +183,7 @@ func (l *Last) undoRun(ctx context.Context, store Doer, run [2]uint64, others []
 }
 
 // nameKept names the first records, which are those that are shown. One that cannot be read stays without a name.
-func nameKept(ctx context.Context, store Doer, kept []Stays) {
+func nameKept(ctx context.Context, store Store, kept []Stays) {
 	const shown = 50
 	names := map[marketplace.ID]string{}
 	members, _ := store.Members(ctx)

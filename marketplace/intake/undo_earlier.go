@@ -67,7 +67,7 @@ func (l *Last) laterListWith(all []Last, id marketplace.ID) string {
 
 // StopSearches ends the searches for beds and volunteers for the people whom the import added. It withdraws their
 // unanswered requests, unless one is shared with someone else. It returns the number of searches and separate requests.
-func (l *Last) StopSearches(ctx context.Context, store Doer) (int, error) {
+func (l *Last) StopSearches(ctx context.Context, store Store) (int, error) {
 	var stops []marketplace.Command
 	var people []marketplace.ID
 	err := inspect(ctx, store, func(v marketplace.View) error {
@@ -110,7 +110,7 @@ func (l *Last) StopSearches(ctx context.Context, store Doer) (int, error) {
 }
 
 // countDone runs commands and returns how many changed something.
-func countDone(ctx context.Context, store Doer, commands []marketplace.Command) (int, error) {
+func countDone(ctx context.Context, store Store, commands []marketplace.Command) (int, error) {
 	outcomes, _, err := run(ctx, store, commands, func(b marketplace.Batch) marketplace.Command { return b })
 	return len(slices.DeleteFunc(outcomes, func(o outcome) bool { return o.drafts == 0 })), err
 }

@@ -25,14 +25,14 @@ type Kind struct {
 	Columns  []intake.Column
 	OrgField string // the field for the organisation
 	// Plan makes a dry run, and changes nothing.
-	Plan func(ctx context.Context, s intake.Doer, l List) (*intake.Plan, error)
+	Plan func(ctx context.Context, s intake.Store, l List) (*intake.Plan, error)
 }
 
 // The kinds of import.
 var (
 	Arrivals = Kind{
 		Name: "arrivals", Record: "arrival", Columns: intake.ArrivalColumns, OrgField: "trust_ods",
-		Plan: func(ctx context.Context, s intake.Doer, l List) (*intake.Plan, error) {
+		Plan: func(ctx context.Context, s intake.Store, l List) (*intake.Plan, error) {
 			o := intake.ArrivalsBy(l.Answers.Reference)
 			o.Mapping, o.Answers, o.Source = l.Mapping, l.Answers, l.Source
 			return intake.Arrivals(ctx, s, l.Table, o)
@@ -40,7 +40,7 @@ var (
 	}
 	Rooms = Kind{
 		Name: "rooms", Record: "room", Columns: intake.RoomColumns, OrgField: "host_org",
-		Plan: func(ctx context.Context, s intake.Doer, l List) (*intake.Plan, error) {
+		Plan: func(ctx context.Context, s intake.Store, l List) (*intake.Plan, error) {
 			o := intake.RoomsBy(l.Answers.Reference)
 			o.Mapping, o.Answers, o.Source, o.Unavailable = l.Mapping, l.Answers, l.Source, l.Unavailable
 			return intake.RoomsAndHosts(ctx, s, l.Table, o)
@@ -48,7 +48,7 @@ var (
 	}
 	Offers = Kind{
 		Name: "offers", Record: "offer", Columns: intake.OfferColumns, OrgField: "trust_ods",
-		Plan: func(ctx context.Context, s intake.Doer, l List) (*intake.Plan, error) {
+		Plan: func(ctx context.Context, s intake.Store, l List) (*intake.Plan, error) {
 			members, err := s.Members(ctx)
 			if err != nil {
 				return nil, err
@@ -61,19 +61,19 @@ var (
 	// People plans the people alone. [intake.PlanSignUps] adds their rooms and offers.
 	People = Kind{
 		Name: "people", Record: "person", Columns: intake.PeopleColumns, OrgField: "trust_ods",
-		Plan: func(ctx context.Context, s intake.Doer, l List) (*intake.Plan, error) {
+		Plan: func(ctx context.Context, s intake.Store, l List) (*intake.Plan, error) {
 			return intake.People(ctx, s, l.Table, l.Mapping, l.Answers)
 		},
 	}
 	Stays = Kind{
 		Name: "stays", Record: "stay", Columns: intake.StayColumns, OrgField: "trust_ods",
-		Plan: func(ctx context.Context, s intake.Doer, l List) (*intake.Plan, error) {
+		Plan: func(ctx context.Context, s intake.Store, l List) (*intake.Plan, error) {
 			return intake.PlanStays(ctx, s, l.Table, l.Mapping, l.Answers, l.Source)
 		},
 	}
 	Directory = Kind{
 		Name: "directory", Record: "entry", Columns: intake.DirectoryColumns, OrgField: "trust_ods",
-		Plan: func(ctx context.Context, s intake.Doer, l List) (*intake.Plan, error) {
+		Plan: func(ctx context.Context, s intake.Store, l List) (*intake.Plan, error) {
 			return intake.Directory(ctx, s, l.Table, l.Mapping, l.Answers)
 		},
 	}

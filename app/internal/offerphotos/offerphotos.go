@@ -28,7 +28,7 @@ const maxOpened = 3 * marketplace.MaxPhotos
 
 // Store keeps the offers and their photos.
 type Store interface {
-	intake.Doer
+	intake.Store
 	PutPhoto(ctx context.Context, jpeg []byte) (marketplace.BlobID, error)
 	Blob(ctx context.Context, id marketplace.BlobID) (jpeg []byte, shown bool, err error)
 }

@@ -270,7 +270,7 @@ type recordingStore struct {
 	changed []marketplace.ID
 }
 
-// Do implements [intake.Doer].
+// Do implements [intake.Store].
 func (n *recordingStore) Do(ctx context.Context, c marketplace.Command) (marketplace.Receipt, error) {
 	r, err := n.Store.Do(ctx, c)
 	n.changed = append(n.changed, r.Subjects...)

@@ -24,8 +24,7 @@ type RoomOptions struct {
 	// rooms. The default is each row's organisation.
 	Source string
 	// Unavailable is a table of the dates on which rooms are not free; nil for none.
-	Unavailable        *Table
-	UnavailableMapping Mapping
+	Unavailable *Table
 	// Position finds an outcode, for rows without a latitude and longitude; nil knows none.
 	Position func(outcode string) (lat, lon float64, ok bool)
 	// Area returns the rental area in which homes of an outcode usually lie, for rows that name none, and whether
@@ -59,7 +58,7 @@ func Rooms(ctx context.Context, store Store, t *Table, o RoomOptions) (*Plan, er
 	p.newHosts = map[int]bool{}
 	blocked := &unavailable{}
 	if o.Unavailable != nil {
-		if blocked, err = readUnavailable(o.Unavailable, o.UnavailableMapping, o.Answers); err != nil {
+		if blocked, err = readUnavailable(o.Unavailable, o.Answers); err != nil {
 			return nil, err
 		}
 	}

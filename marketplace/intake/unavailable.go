@@ -17,8 +17,8 @@ type unavailable struct {
 }
 
 // readUnavailable reads a table of ranges [from, to). A range that cannot be read is remarked on and left out.
-func readUnavailable(t *Table, m Mapping, a Answers) (*unavailable, error) {
-	read, err := readingFor(t, UnavailableColumns, m, Answers{Today: a.Today, All: map[string]string{AskMarked: a.All[AskMarked], AskDates: a.All[AskDates]}})
+func readUnavailable(t *Table, a Answers) (*unavailable, error) {
+	read, err := readingFor(t, UnavailableColumns, nil, Answers{Today: a.Today, All: map[string]string{AskMarked: a.All[AskMarked], AskDates: a.All[AskDates]}})
 	if err != nil {
 		return nil, err
 	}

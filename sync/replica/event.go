@@ -36,12 +36,10 @@ type Written struct{ Link LinkID }
 // Grown reports logs that grew without a [Store]: by local commands, another process or a bundle.
 type Grown struct{ Held []Held }
 
-// Hinted passes on what gossip says: that the device's log has reached Seq. Run may hold the
-// entries themselves; it is checked like any other.
+// Hinted passes on what gossip says: that the device's log has reached Seq.
 type Hinted struct {
 	Device oplog.DeviceID
 	Seq    uint64
-	Run    *oplog.Run // nil: the hint alone
 }
 
 // Wanted says that a screen asks for a photo.

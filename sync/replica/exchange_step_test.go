@@ -272,20 +272,21 @@ func TestALotGathersWhileMoreComes(t *testing.T) {
 			d := newDesk(t).met(replica.Digest{1})
 			d.receive(replica.HeadsFrame(true, h, other))
 			first := written(t, "first", 1)
-			d.step(replica.Hinted{Device: first.Device, Seq: first.Last(), Run: first})
+			d.receive(replica.RunsFrames(false, false, first)[0])
 			store, ok := find[replica.Store](d.out)
 			if !ok {
 				t.Fatalf("the first entry is not stored at once: %v", d.out)
 			}
 			d.now = d.now.Add(took)
-			d.step(replica.StoreDone{ID: store.ID})
+			held := replica.Held{Device: first.Device, Seq: first.Last(), Hash: oplog.Hash{2}}
+			d.step(replica.StoreDone{ID: store.ID, Stored: replica.Stored{Held: []replica.Held{held}}})
 			second := written(t, "second", 1)
-			d.step(replica.Hinted{Device: second.Device, Seq: second.Last(), Run: second})
+			d.receive(replica.RunsFrames(false, false, second)[0])
 			if _, ok := find[replica.Store](d.out); ok {
 				t.Error("the next is stored at once, though more comes")
 			}
-			if w, ok := find[replica.Wake](d.out); !ok || w.At.After(d.now.Add(gathers)) {
-				t.Errorf("nobody wakes the engine for it: %v", d.out)
+			if !d.wake.After(d.now) || d.wake.After(d.now.Add(gathers)) {
+				t.Errorf("at %v, the engine asks to be woken at %v", d.now, d.wake)
 			}
 			c.then(d)
 			if store, ok := find[replica.Store](d.out); !ok || store.Runs[0].Device != second.Device {
@@ -326,17 +327,13 @@ func TestAStalledLinkIsNotWaitedFor(t *testing.T) {
 }
 
 func TestHintsAreNoticedWhenNobodyBringsThem(t *testing.T) {
-	h, runs := theirs(t)
+	h, _ := theirs(t)
 	d := newDesk(t)
 	d.step(replica.Hinted{Device: h.Device, Seq: 5})
 	d.now = d.now.Add(time.Minute)
 	d.step(replica.Tick{})
 	if n, ok := find[replica.Notice](d.out); !ok || n.Kind != replica.LogLacking || n.Seq != 5 {
 		t.Errorf("nobody is told that a log is lacking: %v", d.out)
-	}
-	d.step(replica.Hinted{Device: h.Device, Seq: h.Seq, Run: runs[0]})
-	if store, ok := find[replica.Store](d.out); !ok || len(store.Runs) != 1 {
-		t.Errorf("entries that came with a hint are not stored: %v", d.out)
 	}
 }
 

@@ -17,6 +17,8 @@ type desk struct {
 	e   *replica.Engine
 	now time.Time
 	out []replica.Effect
+
+	wake time.Time // the last that the engine asked for
 }
 
 const theLink = replica.LinkID(7)
@@ -36,8 +38,11 @@ func (d *desk) step(ev replica.Event) *desk {
 	for queue := []replica.Event{ev}; len(queue) > 0; queue = queue[1:] {
 		for _, f := range d.e.Step(queue[0], d.now) {
 			d.out = append(d.out, f)
-			if s, ok := f.(replica.Send); ok {
-				queue = append(queue, replica.Written{Link: s.Link})
+			switch f := f.(type) {
+			case replica.Send:
+				queue = append(queue, replica.Written{Link: f.Link})
+			case replica.Wake:
+				d.wake = f.At
 			}
 		}
 	}

@@ -18,11 +18,8 @@ type hint struct {
 // maxHints bounds the hints that are remembered.
 const maxHints = 1024
 
-// hinted records a hint, or keeps its entries if they are attached and fit.
+// hinted records a hint.
 func (e *Engine) hinted(ev Hinted) {
-	if ev.Run != nil && e.hintedRun(ev.Run) {
-		return
-	}
 	if ev.Device == e.c.Self || e.logs.limit(ev.Device, ev.Seq) <= e.have(ev.Device) {
 		return
 	}
@@ -32,16 +29,6 @@ func (e *Engine) hinted(ev Hinted) {
 		h := &hint{seq: ev.Seq, grew: e.now, at: e.now.Add(e.c.Limits.Quiet)}
 		e.hints[ev.Device], e.hintDue = h, earlier(e.hintDue, h.at)
 	}
-}
-
-func (e *Engine) hintedRun(run *oplog.Run) bool {
-	b, err := run.MarshalBinary()
-	cost := len(b) + len(run.Records)*recordCost
-	if _, asked := e.asks[run.Device]; asked || err != nil || cost > e.free() || !e.keep(0, run) {
-		return false
-	}
-	e.pendCost += cost
-	return true
 }
 
 // expire does what is due because time has passed.

@@ -3,9 +3,6 @@ package simnet
 import (
 	"math"
 	"time"
-
-	"settle.example/settle/sync/oplog"
-	"settle.example/settle/sync/replica"
 )
 
 // Faults holds the mean time between faults of each kind in a storm, over the whole world. Zero means never.
@@ -92,19 +89,4 @@ func (w *World) Heal() {
 	for _, n := range w.nodes {
 		n.group = 0
 	}
-}
-
-// smallHint is the size up to which a hint carries the entries themselves.
-const smallHint = 1000
-
-// hint is what gossip says of a log, with the entries where they are few.
-func (w *World) hint(n *Node, held replica.Held) *replica.Hinted {
-	h := &replica.Hinted{Device: held.Device, Seq: held.Seq}
-	runs, err := n.Host.Log().Read(w.ctx, []oplog.Range{{Device: held.Device, From: held.Seq, To: held.Seq}}, 1)
-	if err == nil && len(runs) == 1 {
-		if b, err := runs[0].MarshalBinary(); err == nil && len(b) <= smallHint {
-			h.Run = runs[0]
-		}
-	}
-	return h
 }

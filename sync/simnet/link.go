@@ -195,20 +195,16 @@ func (n *Node) linked(other *Node) bool {
 
 // gossip sends a hint to all reachable nodes, with loss, duplication and reordering.
 func (w *World) gossip(n *Node, held replica.Held) {
-	var small *replica.Hinted
 	for _, other := range w.nodes {
 		if other == n || !other.up || other.group != n.group || w.rnd.Float64() < w.o.HintLoss {
 			continue
-		}
-		if small == nil {
-			small = w.hint(n, held)
 		}
 		copies := 1
 		if w.rnd.Float64() < w.o.HintCopies {
 			copies = 2
 		}
 		for range copies {
-			w.onNode(other, 3*w.between(w.o.Latency), func() { other.Step(*small) })
+			w.onNode(other, 3*w.between(w.o.Latency), func() { other.Step(replica.Hinted{Device: held.Device, Seq: held.Seq}) })
 		}
 	}
 }

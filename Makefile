@@ -25,7 +25,7 @@ help:
 		'make fuzz       run the property tests with new seeds and every fuzz target for 10 minutes (TIME=T sets how long, JOBS=N sets how many run at once), then send 200,000 random events to the window (EVENTS=N, SEED=N)' \
 		'make bench      run the benchmarks and write the medians to docs/bench.md (TRIAL=FOLDER adds rows)' \
 		'make trial TRIAL=FOLDER   import rooms.csv, rooms_unavailable.csv and arrivals.csv from FOLDER' \
-		'make cohort TRIAL=FOLDER  follow those arrivals through to their first month on 4 computers (one uses the first data format)' \
+		'make cohort TRIAL=FOLDER  follow those arrivals through to their first month on 4 computers' \
 		'make match TRIAL=FOLDER   find buddies and drivers for those arrivals on 3 computers that are not connected' \
 		'make guide      check the phone guide for arrivals in headless Chromium, with axe-core (needs root)' \
 		'make mail       place a cohort with 200 made-up hosts, sending emails through a real Postfix on loopback (needs root)' \

@@ -93,10 +93,10 @@ func (n network) machines(ctx context.Context, status replication.Status) ([]sha
 	}
 	var all []sharing.Machine
 	listed := map[marketplace.DeviceID]bool{n.a.store.Device(): true}
-	for _, c := range status.ByFile(standing) {
+	for _, c := range status.Unlinked(standing) {
 		o := owners[c.Device]
 		m := sharing.Machine{Person: o.person, Org: o.org, Mine: o.mine, AlwaysOn: c.AlwaysOn}
-		m.ByFile, m.Route, m.HasAll = true, c.Route, c.HasAll
+		m.ByFile, m.Route, m.HasAll, m.CutOff = true, c.Route, c.HasAll, c.IsCutOff()
 		if !c.Heard.IsZero() {
 			m.Seen = c.Heard.Time()
 		}
@@ -243,6 +243,9 @@ func importSummary(done replication.Imported) string {
 	}
 	if done.Removed {
 		said += " " + delivery.FromRemoved
+	}
+	if done.IsOutdated() {
+		said += " " + delivery.FromOutdated
 	}
 	if done.Faults > 0 {
 		said += " Some changes were not imported because they are not valid."

@@ -397,7 +397,7 @@ func (c CancelBooking) Decide(v View) ([]Draft, error) {
 	default:
 		return nil, b.refuseEnd(v, c.Reason)
 	}
-	return b.endingWith(r.ID, &BookingCancelled{Booking: b.ID, Side: c.Side, Reason: c.Reason, Notice: b.notice(now)}), nil
+	return []Draft{{Subject: r.ID, Fact: &BookingCancelled{Booking: b.ID, Side: c.Side, Reason: c.Reason, Notice: b.notice(now)}}}, nil
 }
 
 // notice returns the days left before the first night.
@@ -424,7 +424,7 @@ func (c MarkNoShow) Decide(v View) ([]Draft, error) {
 		return nil, Errorf(Refused, "It is too early to record that the guest did not arrive. "+
 			"Wait until the first night (%s), or cancel the booking now.", b.Dates.From.Long())
 	}
-	return b.endingWith(r.ID, &BookingNoShowed{Booking: b.ID}), nil
+	return []Draft{{Subject: r.ID, Fact: &BookingNoShowed{Booking: b.ID}}}, nil
 }
 
 // MoveBooking records that the guest moves to another booking. The room is free from that day, unless other guests
@@ -487,7 +487,7 @@ func (c MoveBooking) Decide(v View) ([]Draft, error) {
 	default:
 		return nil, b.refuse(v, r)
 	}
-	return b.endingWith(r.ID, &BookingMovedTo{Booking: b.ID, To: to.ID, On: c.On}), nil
+	return []Draft{{Subject: r.ID, Fact: &BookingMovedTo{Booking: b.ID, To: to.ID, On: c.On}}}, nil
 }
 
 // earlyArrivalDays is how many days before the first night the action "arrived" is offered.

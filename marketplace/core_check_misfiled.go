@@ -37,7 +37,6 @@ func (b *Booking) withdrawCheck(e *Entry, a Actor, fact *RightToRentMisfiled) st
 		return "over"
 	}
 	b.RightToRent = slices.DeleteFunc(slices.Clone(b.RightToRent), isWrong)
-	b.Corrected.CheckMisfiled = true
 	b.step(e, a.Person, "marked the right to rent check of "+on.Long()+" as a mistake")
 	return ""
 }

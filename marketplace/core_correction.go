@@ -65,11 +65,9 @@ func (StayCorrected) Version() uint     { return 1 }
 // Corrections is what has been put right on a booking.
 type Corrections struct {
 	ReinstatedAs ID      // the booking that took its place
-	Repriced     bool    // it has a rent or a proposal that older versions cannot see
+	Repriced     bool    // it has a rent or a proposal that [ChangeProposed] cannot express
 	Removed      bool    // the latest correction said that the stay never happened
 	NightsAt     Instant // when a lead last corrected the nights slept without the host
-
-	CheckMisfiled bool // a right to rent check has been withdrawn, which older versions cannot see
 
 	step      Step  // the latest, which is news to the other side
 	plainWeek Pence // the rent that a [ChangeProposed] is judged against; zero if that is Booking.Week

@@ -84,8 +84,6 @@ type Draft struct {
 	Private Private
 	// DeleteAfter is the date after which the private part is deleted everywhere; zero keeps it.
 	DeleteAfter Date
-	// ForOlderVersions marks an entry that is meant to have no effect in this version.
-	ForOlderVersions bool
 }
 
 // Private is an entry's private part before it is encoded: class A text that any signed-in member of staff may read,
@@ -469,6 +467,7 @@ var kinds = func() map[string]kind {
 	add(of[AccessRead](AggregateStatement, true))
 	add(of[DeviceUpdated](AggregateStatement, true))
 	add(of[DeviceReads](AggregateStatement, true))
+	add(of[VersionSeen](AggregateStatement, true))
 	add(of[KeysPassed](AggregateStatement, true))
 	add(of[MemberLeft](AggregateStatement, true))
 	return m

@@ -62,7 +62,7 @@ type Epoch struct {
 	last Ref // the keeper's last stored entry in this aggregate
 
 	first     firstOwner
-	covered   bool // see Covered
+	covered   bool // someone has covered it, even without effect
 	givenAway bool // a keeper has handed it to another person's device
 }
 

@@ -116,7 +116,7 @@ func (*ChecksSet) owner() string { return "" }
 
 func (f *ChecksSet) valid(Date) bool { return f.Host != 0 && f.Volunteer != 0 && f.Driver != 0 }
 
-// DeviceUpdated says that its author's device can read a [LeadsNoted]. Leads' devices write it once, as a duty.
+// DeviceUpdated shows that a lead's or coordinator's device has heard of that role. Each writes it once, as a duty.
 type DeviceUpdated struct{}
 
 // Kind implements [Fact].
@@ -131,7 +131,7 @@ func (*DeviceUpdated) valid(Date) bool { return true }
 
 func (*DeviceUpdated) allows(*System, Actor, Date) bool { return true }
 
-// DeviceReads says which release its author's device has reached: 6 for 0.6.0. It is a duty, once for each level.
+// DeviceReads says which release its author's device has reached: 6 for 0.6.0. Releases up to 0.12.0 wrote it.
 type DeviceReads struct {
 	Level uint `cbor:"1,keyasint"`
 }

@@ -9,10 +9,6 @@ import (
 	"settle.example/settle/marketplace/internal/storeparts"
 )
 
-// Covered reports whether anyone has covered the room or offer, even without effect. Versions before 0.6.0 cannot
-// follow it from then on.
-func (e *Epoch) Covered() bool { return e.covered }
-
 // keeping is what taking over needs to know about a room or an offer.
 type keeping struct {
 	*Epoch

@@ -43,21 +43,16 @@ func erase(v View, about ID, want func(*Entry) bool) ([]Draft, error) {
 
 func eraseEntries(v View, entries []*Entry) ([]Draft, error) {
 	sys, actor := v.System(), v.Actor()
-	var refs, renames []Ref
+	var refs []Ref
 	others := false
 	for _, e := range entries {
 		if outcome, _ := sys.mayErase(actor, e.Ref); outcome != Applied {
 			others = others || e.Ref != sys.Founded
 			continue
 		}
-		if _, ok := e.Fact.(*MemberRenamed); ok {
-			renames = append(renames, e.Ref)
-		} else {
-			refs = append(refs, e.Ref)
-		}
+		refs = append(refs, e.Ref)
 	}
-	// An older version does not know whom a rename is about, so it could void the whole erasure.
-	parts := slices.AppendSeq(slices.Collect(slices.Chunk(refs, maxErased)), slices.Chunk(renames, 1))
+	parts := slices.Collect(slices.Chunk(refs, maxErased))
 	switch {
 	case len(parts) == 0 && others:
 		return nil, Errorf(NotAllowed, "Someone else entered these details. Ask a coordinator to erase them.")

@@ -28,22 +28,8 @@ func (r *Room) hasNewNumber(v View, b *Booking, sentAt Instant) (bool, error) {
 	if now[FieldDoorNotes] != "" && now[FieldDoorNotes] != sent[FieldDoorNotes] {
 		return true, nil
 	}
-	if phone, known := now[FieldPhone]; !known || phone == sent[FieldPhone] {
-		return false, nil
-	}
-	contested, err := r.mayBeSentBack(v, b, sent[FieldPhone])
-	return !contested, err
-}
-
-// mayBeSentBack reports whether an older version may have put the listing's number back since it was corrected. Those
-// versions only follow an exact copy, and never a removal. Correcting them again would never end.
-func (r *Room) mayBeSentBack(v View, b *Booking, sent string) (bool, error) {
-	listed, err := r.Opened(v.Opened)
-	if err != nil || sent == "" || sent != listed[FieldPhone] {
-		return false, err
-	}
-	h, err := ContactHistoryOf(v, r.HostPerson())
-	return b.WayInAt > h.now.PhoneSince.Instant() && (h.now.phoneRemoved() || !slices.Contains(h.phones, sent)), err
+	phone, known := now[FieldPhone]
+	return known && phone != sent[FieldPhone], nil
 }
 
 // newNumbersDue brings a volunteer's number on each match up to date.

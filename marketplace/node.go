@@ -99,7 +99,6 @@ func (c NameNode) Decide(v View) ([]Draft, error) {
 			"Only a registrar can do this.")
 	case !member:
 		return nil, Errorf(NotFound, "That computer has not joined, or has been removed. Choose one from the list of members.")
-	case named && !c.Stop && !sys.Devices[c.Device].Of.IsZero(): // earlier versions do not follow a node to its new key
 	case named != c.Stop:
 		return nil, nil
 	case c.Stop:

@@ -169,7 +169,7 @@ func (r *Room) acceptTakeOver(v View, old, request *Booking, via Via) ([]Draft, 
 			return nil, Errorf(Refused, "The guest’s booking has changed since this request was sent. "+
 				"Decline this request, and their lead can send it again.")
 		}
-		ending = old.endingWith(r.ID, &BookingMovedTo{Booking: old.ID, To: request.ID, On: dates.From})
+		ending = []Draft{{Subject: r.ID, Fact: &BookingMovedTo{Booking: old.ID, To: request.ID, On: dates.From}}}
 	}
 	placement := r.placing(request, dates)
 	placement.booking = old.ID

@@ -93,7 +93,7 @@ func checkOver(on, today Date, what string) error {
 	return nil
 }
 
-// markArrival drafts a BookingArrivedOn for the nearest booked day, because keepers and older versions ignore notes. It
+// markArrival drafts a BookingArrivedOn for the nearest booked day, because keepers ignore notes. It
 // returns nil if there is no such day or it is already recorded.
 func (b *Booking) markArrival(room ID, on, today Date) []Draft {
 	m := b.marked()

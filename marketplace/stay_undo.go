@@ -113,16 +113,6 @@ func (c UndoArrival) Decide(v View) ([]Draft, error) {
 	return []Draft{{Fact: &StayUndone{Room: r.ID, Booking: b.ID, Arrival: true}}}, nil
 }
 
-// endingWith drafts an entry that ends the booking. Older versions still show an arrival that was undone, and would
-// ignore that entry. A departure with no nights, which is void here, ends the booking for them.
-func (b *Booking) endingWith(room ID, fact Fact) []Draft {
-	drafts := []Draft{{Subject: room, Fact: fact}}
-	if b.ArrivedOn.IsZero() && !b.undo.came.IsZero() {
-		drafts = append(drafts, Draft{Subject: room, Fact: &BookingLeftOn{Booking: b.ID, On: b.undo.came}, ForOlderVersions: true})
-	}
-	return drafts
-}
-
 func (b *Booking) undoWaits(now Instant) bool {
 	return !b.undo.ask.IsZero() && now <= b.undo.step.At+undoPatience
 }
@@ -171,9 +161,8 @@ func (b *Booking) NotReopened(now Instant) string {
 		return "The booking could not be reopened because some of its nights were blocked or booked for someone else. " +
 			"If the guest still needs a bed, they need another room."
 	case b.undoWaits(now):
-		return "The booking will reopen when the computer that manages this room’s calendar connects. That computer " +
-			"needs the latest version of Settle. Until then, the nights are not held, and someone with an older " +
-			"version could book them."
+		return "The booking will reopen when the computer that manages this room’s calendar connects. " +
+			"Until then, the nights are not held."
 	case !b.undo.ask.IsZero():
 		return "The booking was not reopened because the computer that manages this room’s calendar did not answer " +
 			"within 14 days. Try again, or request the room again."

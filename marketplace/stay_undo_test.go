@@ -149,7 +149,7 @@ func TestAHostCannotUndoWhatALeadRecorded(t *testing.T) {
 	expect.Equal(t, p.Booking(p.booking).State, m.StateArrived)
 }
 
-func TestAnUndoneArrivalCountsNoNightsAndCanBeCancelledOnEveryVersion(t *testing.T) {
+func TestAnUndoneArrivalCountsNoNightsAndCanBeCancelled(t *testing.T) {
 	p := newPlanned(t).stayFor(2)
 	p.then(p.host, m.UndoArrival{Booking: p.booking})
 	b := p.Booking(p.booking)
@@ -157,8 +157,8 @@ func TestAnUndoneArrivalCountsNoNightsAndCanBeCancelledOnEveryVersion(t *testing
 	expect.Equal(t, []any{b.State, nights, b.Held}, []any{m.StateConfirmed, 0, p.dates})
 	p.then(p.lead, m.CancelBooking{Booking: p.booking})
 	expect.Equal(t, []any{p.Booking(p.booking).State, p.Booking(p.booking).LeftOn}, []any{m.StateCancelled, m.Date(0)})
-	expect.Equal(t, p.olderRoom().Bookings[0].State, m.StateEndedEarly)
-	expect.Equal(t, p.olderRoom().Free(p.dates), true)
+	expect.Equal(t, p.Room(p.RoomIDs()[0]).Free(p.dates), true)
+	expect.Len(t, p.Verdicts(p.RoomIDs()[0]), 0)
 }
 
 func TestCorrectingADepartureKeepsTheRest(t *testing.T) {

@@ -5,19 +5,18 @@
 #
 # Four computers share over loopback. The hub keeps the rooms and notes the hosts'
 # answers. Bea and Cai lead two trusts and place while they are cut off. Dev is a
-# lead and host on the first format's program, and upgrades at the end.
-# SETTLECTL and OLD_SETTLECTL name the two programs; else they are built.
+# lead and host. SETTLECTL names the program, or else it is built.
 # shellcheck disable=SC2016 # single quotes hold jq programs
 set -euo pipefail
 
 # shellcheck source=scripts/trial_computers.sh
-. "$(dirname "$0")/trial_computers.sh" "${1:-}" 18bda42
+. "$(dirname "$0")/trial_computers.sh" "${1:-}"
 
 # hosts_accept says yes to every request whose nights are still free.
 hosts_accept() {
   local id
   for id in $(on hub bookings --state requested | jq -r '.[].booking'); do
-    "$new" --data hub "${now[@]}" book accept "$id" --by-phone >/dev/null 2>err.txt || [ $? = 3 ] || fail "accept: $(cat err.txt)"
+    "$settlectl" --data hub "${now[@]}" book accept "$id" --by-phone >/dev/null 2>err.txt || [ $? = 3 ] || fail "accept: $(cat err.txt)"
   done
 }
 
@@ -57,7 +56,7 @@ some 'placed by Cai' "$(on cai place --pin "$loser=$attic" | jq '.placed | lengt
 share bea cai dev
 some 'requests that compete' "$(clashes requested room)"
 
-at 2026-11-24T12 'Dev says yes on the old program; another host says no'
+at 2026-11-24T12 'Dev says yes; another host says no'
 act dev book accept "$(on dev bookings --room "$attic" --arrival "$winner" | jq -r '.[0].booking')"
 no=$(on bea calls | jq -c --arg a "$attic" 'map(select(.room != $a)) | last')
 act hub book decline "$(jq -r .booking <<<"$no")" --reason not_suitable
@@ -117,10 +116,9 @@ done
 act bea journey home "$winner" --state found --from "$(day 2027-01-08)" --guarantor agreed --org RA2
 share bea cai dev
 same 'guests who came, as the hub sees it' "$(on hub bookings --state arrived,completed | jq length)" "$(wc -w <<<"${december[*]}")"
-same 'arrivals on the old program' "$(on dev arrivals --limit 1000 | jq -c 'map([.arrival, .name, .arrives_at])')" "$listed"
+same 'arrivals as Dev sees them' "$(on dev arrivals --limit 1000 | jq -c 'map([.arrival, .name, .arrives_at])')" "$listed"
 
-at 2027-01-08T09 'Dev upgrades'
-old=$new
+at 2027-01-08T09 'Dev and Bea see the same'
 for command in journey team answers; do same "$command" "$(on dev "$command" "$winner")" "$(on bea "$command" "$winner")"; done
 same "the trust's steps" "$(on dev journey template)" "$(on bea journey template)"
 same calls "$(on dev calls)" "$(on bea calls)"

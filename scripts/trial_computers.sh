@@ -1,6 +1,6 @@
 # shellcheck shell=bash
-# Sourced by the trials that run several computers: . trial_computers.sh FOLDER COMMIT
-# The computer called dev runs COMMIT's settlectl. The trial continues in a temporary folder with the lists of FOLDER.
+# Sourced by the trials that run several computers: . trial_computers.sh FOLDER
+# The trial continues in a temporary folder with the lists of FOLDER.
 # shellcheck disable=SC2016 # single quotes hold jq programs
 
 folder=$(cd "${1:?Name the folder of trial data}" && pwd)
@@ -9,19 +9,8 @@ work=$(mktemp -d "${TMPDIR:-/tmp}/settle-cohort.XXXXXX")
 node=
 trap '[ -z "$node" ] || kill "$node"; rm -rf "$work"' EXIT
 
-release=$2
-new=${SETTLECTL:-$PWD/bin/settlectl}
-old=${OLD_SETTLECTL:-$PWD/.bin/settlectl-$release}
-[ -n "${SETTLECTL:-}" ] || go build -o "$new" ./app/settlectl
-if [ ! -x "$old" ]; then
-  if git cat-file -e "$release" 2>/dev/null; then
-    git archive --prefix=source/ "$release" | tar -x -C "$work"
-    go build -C "$work/source" -o "$old" ./app/settlectl
-  else
-    printf 'This checkout lacks commit %s, so the upgrade is NOT tried.\n' "$release"
-    old=$new
-  fi
-fi
+settlectl=${SETTLECTL:-$PWD/bin/settlectl}
+[ -n "${SETTLECTL:-}" ] || go build -o "$settlectl" ./app/settlectl
 cd "$work" || exit
 
 fail() { printf 'FAILED: %s\n' "$*" >&2 && exit 1; }
@@ -40,16 +29,14 @@ for list in rooms rooms_unavailable arrivals; do moved <"$folder/$list.csv" >"$l
 
 # on COMPUTER ARGUMENT… prints settlectl's JSON. Exit code 4 is "done in part".
 on() {
-  local program=$new
-  [ "$1" != dev ] || program=$old
-  "$program" --data "$1" "${now[@]}" --json "${@:2}" 2>err.txt || [ $? = 4 ] || fail "$*: $(cat err.txt)"
+  "$settlectl" --data "$1" "${now[@]}" --json "${@:2}" 2>err.txt || [ $? = 4 ] || fail "$*: $(cat err.txt)"
 }
 act() { on "$@" >out.json; }
 
 # share COMPUTER… connects these to the hub until all are in step. The rest stay cut off.
 share() {
   : >node.txt
-  "$new" --data hub "${now[@]}" node --listen 127.0.0.1:0 --no-discover >node.txt 2>&1 &
+  "$settlectl" --data hub "${now[@]}" node --listen 127.0.0.1:0 --no-discover >node.txt 2>&1 &
   node=$!
   local address who
   until address=$(grep -om1 '127.0.0.1:[1-9][0-9]*' node.txt); do

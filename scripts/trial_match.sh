@@ -4,13 +4,12 @@
 #   scripts/trial_match.sh FOLDER
 #
 # The hub, Bea and Cai ask the same 240 invented volunteers while they are cut off. The hub records the answers.
-# Dev is a lead and volunteer on the last release, and upgrades at the end.
-# SETTLECTL and OLD_SETTLECTL name the two programs; else they are built.
+# Dev is a lead and volunteer. SETTLECTL names the program, or else it is built.
 # shellcheck disable=SC2016 # single quotes hold jq programs
 set -euo pipefail
 
 # shellcheck source=scripts/trial_computers.sh
-. "$(dirname "$0")/trial_computers.sh" "${1:-}" 40203d0
+. "$(dirname "$0")/trial_computers.sh" "${1:-}"
 
 limit=2
 pairings() { on "$1" pairings --limit 0 | jq -c "${@:2}"; }
@@ -22,7 +21,7 @@ volunteers_answer() {
   local id answer
   for id in $(pairings hub -r '.[] | select(.state == "asked" and .volunteer != "Dev Shah").pairing'); do
     if [[ $id == 0* ]]; then answer=decline; else answer=accept; fi
-    "$new" --data hub "${now[@]}" pair "$answer" "$id" >/dev/null 2>err.txt || [ $? = 3 ] || fail "$answer: $(cat err.txt)"
+    "$settlectl" --data hub "${now[@]}" pair "$answer" "$id" >/dev/null 2>err.txt || [ $? = 3 ] || fail "$answer: $(cat err.txt)"
   done
 }
 
@@ -55,7 +54,7 @@ share bea cai dev
 some 'requests withdrawn as one too many' "$(pairings hub 'map(select(.state == "withdrawn")) | length')"
 same 'volunteers with more than 3 requests' \
   "$(pairings hub 'map(select(.state == "asked")) | group_by(.volunteer) | map(select(unique_by(.at // .arrival) | length > 3)) | length')" 0
-same 'the older version accepts' "$(on dev pair accept "$mentoring" | jq -r .state)" accepted
+same 'Dev accepts' "$(on dev pair accept "$mentoring" | jq -r .state)" accepted
 
 for hour in 11 12 13 14 15 16; do
   at "2026-11-24T$hour" 'Volunteers answer'
@@ -71,10 +70,9 @@ spans='map(select(.state == "accepted") | .from = (.at // .begins + "T00:00:00Z"
 same 'most people for one volunteer at one time' "$(pairings hub "$spans"' | map(unique_by(.arrival) | length) | max')" "$limit"
 same 'most airports at one time' "$(pairings hub "$spans"' | map(map(select(.at).airport) | unique | length) | max')" 1
 states='map(select(.kind != "exam") | [.pairing, .state]) | sort'
-same 'pairings as the older version sees them' "$(pairings dev "$states" | cksum)" "$(pairings hub "$states" | cksum)"
+same 'pairings as Dev sees them' "$(pairings dev "$states" | cksum)" "$(pairings hub "$states" | cksum)"
 act dev verify
 
-old=$new
 share dev bea cai
 for who in bea cai dev; do same "digest of $who" "$(on "$who" digest)" "$(on hub digest)"; done
 act hub verify

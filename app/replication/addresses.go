@@ -12,7 +12,7 @@ import (
 // which that process overwrites from memory.
 const addedSetting = "replication.added"
 
-// maxAdded bounds the setting while an older version, which never empties it, has the connection.
+// maxAdded bounds the setting if the process with the connection does not empty it.
 const maxAdded = 64
 
 // leaveAddresses asks whichever process has the connection to try some addresses.

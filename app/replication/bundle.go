@@ -12,6 +12,7 @@ import (
 // Contents is the header of a bundle: a file that carries entries and photos without a network. It is encrypted to all
 // members. DESIGN.md has its bytes.
 type Contents struct {
+	Version int // of the format
 	System  oplog.Hash
 	From    oplog.DeviceID // the device that made it
 	Made    time.Time      // in whole seconds
@@ -20,6 +21,9 @@ type Contents struct {
 	Held    []oplog.Held // the exporter's heads, ordered by device
 	Shown   []uint64     // the first eight bytes of the exporter's photo ids, ascending
 }
+
+// IsOutdated reports whether an earlier version of Settle made the bundle. That version cannot open this one's.
+func (c *Contents) IsOutdated() bool { return c.Version < bundleVersion }
 
 // Bounds of a bundle.
 const (

@@ -202,7 +202,9 @@ func (e *exporter) plan() error {
 	if err != nil {
 		return err
 	}
-	e.contents = Contents{System: system, From: oplog.DeviceID(e.store.Device()), Made: time.Now().UTC().Truncate(time.Second)}
+	e.contents = Contents{
+		Version: bundleVersion, System: system, From: oplog.DeviceID(e.store.Device()), Made: time.Now().UTC().Truncate(time.Second),
+	}
 	theirs := map[oplog.DeviceID]uint64{}
 	var seen []uint64
 	if e.o.Since != nil {

@@ -43,7 +43,7 @@ func FuzzBundle(f *testing.F) {
 	whole := plain(f, file, self.Key())
 	f.Add(whole)
 	f.Add(whole[:200])
-	f.Add([]byte("settle/bundle/2\n"))
+	f.Add([]byte("settle/bundle/3\n"))
 	f.Add(append(bytes.Clone(whole), 'E'))
 	f.Fuzz(func(t *testing.T, b []byte) {
 		_, err := replication.ImportPlain(t.Context(), second, b)

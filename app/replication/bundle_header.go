@@ -7,16 +7,20 @@ import (
 	"errors"
 	"io"
 	"slices"
+	"strconv"
 	"time"
 
 	"settle.example/settle/sync/oplog"
 )
 
-// The magic string and version that open a bundle.
+// A bundle opens with a line of its name and version. Version 1 differs only in that line, which keeps the releases that
+// wrote it from reading version 2.
 const (
 	bundleName    = "settle/bundle/"
-	bundleVersion = "1\n"
+	bundleVersion = 2
 )
+
+func firstLine(version int) string { return bundleName + strconv.Itoa(version) + "\n" }
 
 // The kinds of items behind the header.
 const (
@@ -28,7 +32,7 @@ const (
 
 // bytes encodes the header.
 func (c *Contents) bytes() []byte {
-	b := append([]byte(bundleName+bundleVersion), c.System[:]...)
+	b := append([]byte(firstLine(c.Version)), c.System[:]...)
 	b = append(b, c.From[:]...)
 	b = binary.BigEndian.AppendUint64(b, uint64(c.Made.Unix()))
 	b = binary.BigEndian.AppendUint64(b, c.Entries)
@@ -77,9 +81,13 @@ func (f *fields) u64() uint64 {
 
 // readContents reads a header. It allocates no more than what has come in.
 func readContents(r *bufio.Reader) (Contents, error) {
-	name, err := r.Peek(len(bundleName) + len(bundleVersion))
+	var c Contents
+	name, err := r.Peek(len(firstLine(bundleVersion)))
 	switch {
-	case err == nil && string(name) == bundleName+bundleVersion:
+	case string(name) == firstLine(bundleVersion):
+		c.Version = bundleVersion
+	case string(name) == firstLine(1):
+		c.Version = 1
 	case err == nil && string(name[:len(bundleName)]) == bundleName:
 		return Contents{}, errNewer
 	case errors.Is(decryptError(err, true), errTorn):
@@ -89,7 +97,6 @@ func readContents(r *bufio.Reader) (Contents, error) {
 	}
 	f := fields{r: r}
 	f.fill(make([]byte, len(name)))
-	var c Contents
 	f.fill(c.System[:])
 	f.fill(c.From[:])
 	made := f.u64()

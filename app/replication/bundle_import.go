@@ -56,6 +56,9 @@ func Import(ctx context.Context, store *sqlite.Store, file string, o Importing) 
 	if err = i.take(open, err == nil && filekind.IsOrdinary(info.Mode())); err != nil {
 		return i.done, err
 	}
+	if err := store.NoteVersion(ctx, i.done.IsOutdated(), i.done.Made, i.done.From); err != nil {
+		return i.done, err
+	}
 	maker, err := store.Admission(ctx, i.done.From)
 	i.done.Removed = i.done.New > 0 && maker == sqlite.AdmissionRevoked
 	return i.done, err

@@ -132,3 +132,13 @@ func (s *Service) pollCallers(ctx context.Context) {
 		}
 	}
 }
+
+// pollOutdated records the computers that were refused because of their version. They keep calling, so a failed save is
+// tried again.
+func (s *Service) pollOutdated(ctx context.Context) {
+	s.mu.Lock()
+	outdated := s.outdated
+	s.outdated = nil
+	s.mu.Unlock()
+	_ = s.store.NoteVersion(ctx, true, s.now(), outdated...)
+}

@@ -62,7 +62,8 @@ func (t transfer) Recipients(ctx context.Context) ([]identity.Recipient, error) 
 func (t transfer) Header(ctx context.Context) (folder.Header, error) {
 	system, _, unknown := t.store.Identity(ctx)
 	heads, err := t.store.Heads(ctx)
-	e := exporter{ctx: ctx, store: t.store, o: Exporting{NoPhotos: true}, contents: Contents{System: system, Held: heads}}
+	contents := Contents{Version: bundleVersion, System: system, Held: heads}
+	e := exporter{ctx: ctx, store: t.store, o: Exporting{NoPhotos: true}, contents: contents}
 	err = errors.Join(unknown, err, e.planPhotos(nil))
 	return folder.Header(e.contents), err
 }

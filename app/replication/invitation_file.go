@@ -42,9 +42,6 @@ func (f InvitationFile) Save(ctx context.Context, store *sqlite.Store, path stri
 	if at != "" && f.Note == "" { // an always-on computer is reached over the network
 		text = bytes.Replace(text, []byte("\n\n* "), []byte("\n\n"+folderLabel+": "+folderName(at)+"\n\n* "), 1)
 	}
-	if f.Note != "" { // other invitations keep the sentence in which earlier versions find the names
-		text = bytes.Replace(text, []byte(" to take part in "), []byte(" to join "), 1)
-	}
 	text = append([]byte(f.Note), text...)
 	return wholefile.Write(ctx, path, "The invitation", func(w io.Writer) error {
 		if !f.Records {
@@ -63,7 +60,7 @@ func (f InvitationFile) Save(ctx context.Context, store *sqlite.Store, path stri
 	})
 }
 
-// folderLabel starts the line of an invitation that names the shared folder. Earlier versions ignore it.
+// folderLabel starts the line of an invitation that names the shared folder.
 const folderLabel = "Shared folder"
 
 // folderName leaves out the rest of the path, which differs on each computer.

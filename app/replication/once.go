@@ -39,7 +39,7 @@ func Once(ctx context.Context, store *sqlite.Store, o Options, timeout time.Dura
 	}
 }
 
-// othersTime is how long to wait for other peers after a computer of another system has answered.
+// othersTime is how long to wait for other peers after a computer of another system or version has answered.
 const othersTime = 3 * time.Second
 
 // progressed reports whether there was traffic between two statuses, beyond that of idle links. It distinguishes a slow
@@ -63,7 +63,7 @@ func untilInStep(ctx context.Context, look func() Status, outdated func() bool, 
 	was := look()
 	tick := time.NewTicker(pollEvery)
 	defer tick.Stop()
-	var foreign time.Time // when only another system's computer had answered
+	var foreign time.Time // when only such a computer had answered
 	for well := 0; ; {
 		s := look()
 		if outdated() {
@@ -84,7 +84,7 @@ func untilInStep(ctx context.Context, look func() Status, outdated func() bool, 
 		switch t := s.Trouble; {
 		case t == TroubleRevoked, t == TroubleCopied, t == TroubleUsed:
 			return s, false // waiting repairs none of these
-		case t != TroubleSystem || s.Linked() > 0:
+		case t != TroubleSystem && t != TroubleNewer || s.Linked() > 0:
 			foreign = time.Time{}
 		case foreign.IsZero():
 			foreign = time.Now()

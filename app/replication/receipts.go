@@ -57,6 +57,9 @@ func (s *Service) saveReceipts(ctx context.Context) {
 		}
 		held[peer] = heads[seq]
 	}
+	if s.store.NoteVersion(ctx, false, s.now(), slices.Collect(maps.Keys(held))...) != nil {
+		return
+	}
 	// The store passes over a computer that it does not know yet, so they also wait until this one has caught up.
 	if s.store.NoteReceipts(ctx, delivery.Network, s.now(), held) == nil && s.caughtUp.Load() {
 		maps.Copy(r.saved, r.waiting)
@@ -70,9 +73,13 @@ func (s *Service) flushReceipts(ctx context.Context) {
 	s.saveReceipts(ctx)
 }
 
-// ByFile returns the computers to list by their receipts, because changes reach them through a folder or by hand.
-func (s Status) ByFile(standing delivery.Standing) []delivery.Computer {
+// Unlinked returns the computers to list by what the store knows: those that share through a folder or by hand, and
+// those that are cut off.
+func (s Status) Unlinked(standing delivery.Standing) []delivery.Computer {
 	return slices.DeleteFunc(slices.Clone(standing.Others), func(c delivery.Computer) bool {
+		if c.IsCutOff() {
+			return false
+		}
 		byFile := c.Route.UsesFiles() || standing.Route.UsesFiles() && !standing.Networked
 		return !byFile || slices.ContainsFunc(s.Peers, func(p Peer) bool { return p.Linked && p.Device == oplog.DeviceID(c.Device) })
 	})

@@ -66,6 +66,7 @@ type Service struct {
 	visitors  []Holder          // confirmations on links that ended since the last poll
 	readings  map[oplog.DeviceID]reading
 	callers   []oplog.DeviceID // removed, and refused since the last poll
+	outdated  []oplog.DeviceID // refused since the last poll, because of their version
 	greetings []greeting       // since the last poll, in order
 
 	unrepaired error // why the last repair failed; mu guards it too

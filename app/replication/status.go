@@ -204,6 +204,7 @@ func (s *Service) poll(ctx context.Context) {
 	defer s.polling.Unlock()
 	s.pollGreetings(ctx)
 	s.pollCallers(ctx)
+	s.pollOutdated(ctx)
 	local, err := s.store.Length(ctx)
 	if err != nil || s.store.Device() != s.self {
 		return
@@ -267,6 +268,9 @@ func (s *Service) poll(ctx context.Context) {
 		now.Proxy = n.Proxy
 	}
 	now.Trouble, now.TroubleAt = s.savedTrouble(ctx)
+	if now.Trouble == TroubleNewer && now.Linked() > 0 { // this machine still shares with the others
+		now.Trouble, now.TroubleAt = TroubleNone, ""
+	}
 	s.mu.Lock()
 	now.Entries, now.PortTaken = s.entries, s.portTaken
 	now.SharedAt, now.SharedBy, now.Ahead = s.status.SharedAt, s.status.SharedBy, s.status.Ahead

@@ -2,6 +2,7 @@ package replication
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"settle.example/settle/marketplace"
@@ -23,7 +24,7 @@ const (
 	TroubleSystem   Trouble = "system"   // the dialled machine belongs to another system
 	TroubleCopied   Trouble = "copied"   // another machine has this device's key: a copied disk
 	TroubleDisk     Trouble = "disk"     // received entries could not be stored
-	TroubleNewer    Trouble = "newer"    // the machine reached needs a newer Settle here, or an older one there
+	TroubleNewer    Trouble = "newer"    // the machine reached has another protocol, so one of the two must be upgraded
 	TroubleBusy     Trouble = "busy"     // the machine reached has no place now, and this one is waiting for its turn
 )
 
@@ -69,6 +70,8 @@ func (s *Service) notice(n gossip.Notice) {
 		s.note(TroubleDisk, "")
 	case replica.PeerForeign:
 		s.foreign(n.Address)
+	case replica.PeerOutdated:
+		s.refusedOutdated(n)
 	case replica.PeerRefused:
 		if n.Reason == replica.WasRevoked {
 			s.heard(n.Peer, true)
@@ -87,6 +90,18 @@ func (s *Service) notice(n gossip.Notice) {
 func (s *Service) foreign(address string) {
 	if address != "" {
 		s.note(TroubleSystem, address)
+	}
+}
+
+// refusedOutdated notes a peer with an earlier version. It is only a trouble here if this machine would dial it.
+func (s *Service) refusedOutdated(n gossip.Notice) {
+	if n.Address != "" {
+		s.note(TroubleNewer, n.Address)
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if !slices.Contains(s.outdated, n.Peer) {
+		s.outdated = append(s.outdated, n.Peer)
 	}
 }
 

@@ -105,6 +105,9 @@ func (c *bundleImportCmd) Run(e *env) error {
 		if done.Removed {
 			e.say("%s", delivery.FromRemoved)
 		}
+		if done.IsOutdated() {
+			e.say("%s", delivery.FromOutdated)
+		}
 		if out.Copied > 0 {
 			e.say("The transfer file shows that the data folder on %s has been copied. "+
 				"Settle will ignore any changes made there after the copy. "+

@@ -29,7 +29,8 @@ type peerOut struct {
 	Owes     uint64 `json:"owes"`
 
 	Route  delivery.Route `json:"shares_by,omitempty"`
-	HasAll *bool          `json:"has_your_changes,omitempty"` // only for a folder or transfer files
+	HasAll *bool          `json:"has_your_changes,omitempty"` // not for a computer that shares over the network
+	CutOff bool           `json:"needs_upgrade,omitempty"`
 }
 
 // takesNothing is the hint for a connected peer that accepts no entries.
@@ -65,9 +66,9 @@ func (c *peersCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		byFile := status.ByFile(standing)
+		unlinked := status.Unlinked(standing)
 		for _, p := range status.Peers {
-			if slices.ContainsFunc(byFile, func(c delivery.Computer) bool { return c.Device == marketplace.DeviceID(p.Device) }) {
+			if slices.ContainsFunc(unlinked, func(c delivery.Computer) bool { return c.Device == marketplace.DeviceID(p.Device) }) {
 				continue
 			}
 			m := whose[marketplace.DeviceID(p.Device)]
@@ -94,13 +95,16 @@ func (c *peersCmd) Run(e *env) error {
 			out = append(out, o)
 			rows = append(rows, []string{o.Device[:shortDigits], o.Name, o.Org, o.Address, yes(o.AlwaysOn), state, seen})
 		}
-		for _, c := range byFile {
-			o, row := filePeer(c, whose[c.Device])
+		for _, c := range unlinked {
+			o, row := unlinkedPeer(c, whose[c.Device])
 			out, rows = append(out, o), append(rows, row)
 		}
 		return e.answer(out, func(p *paper) {
 			if standing.FolderProblem != "" {
 				p.f("%s\n", line(standing.FolderProblem))
+			}
+			if cutOff := standing.CutOff(); len(cutOff) > 0 {
+				p.f("%s. %s\n", delivery.NeedUpgrading(len(cutOff)), delivery.UntilUpgraded)
 			}
 			if reached := standing.Reached(); reached != "" {
 				p.f("%s\n", reached)
@@ -113,13 +117,13 @@ func (c *peersCmd) Run(e *env) error {
 	})
 }
 
-// filePeer describes a computer that shares through a folder or by hand.
-func filePeer(c delivery.Computer, owner marketplace.MemberRow) (peerOut, []string) {
+// unlinkedPeer describes a computer that shares through a folder or by hand, or is cut off.
+func unlinkedPeer(c delivery.Computer, owner marketplace.MemberRow) (peerOut, []string) {
 	o := peerOut{
 		Device: c.Device.String(), Name: owner.Name, Org: owner.Person.Org, AlwaysOn: c.AlwaysOn,
-		Seen: instant(c.Heard), Route: c.Route, HasAll: &c.HasAll,
+		Seen: instant(c.Heard), Route: c.Route, HasAll: &c.HasAll, CutOff: c.IsCutOff(),
 	}
-	state := cmp.Or(known(c.HasAll, "has your changes"), "may not have your changes")
+	state := cmp.Or(known(o.CutOff, "needs upgrading"), known(c.HasAll, "has your changes"), "may not have your changes")
 	seen := known(!c.Heard.IsZero(), c.Heard.String())
 	return o, []string{o.Device[:shortDigits], o.Name, o.Org, c.Route.Label(), yes(o.AlwaysOn), state, seen}
 }

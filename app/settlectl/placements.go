@@ -121,7 +121,7 @@ func (e *env) sayStopped(s *sqlite.Store, name string) {
 
 // warnOfLeaks says whose computers may not apply a stop.
 func (e *env) warnOfLeaks(s *sqlite.Store) {
-	warnings, _ := safety.ReadAll(e.ctx, s, safety.LeakWarnings) // the stop is saved, and today would report the error
+	warnings, _ := safety.ReadAll(e.ctx, s, safety.UnheardWarnings) // the stop is saved, and today would report the error
 	e.warn(warnings...)
 	agenda, _ := s.Agenda(e.ctx, today.Query{Kind: today.TaskPassOnStop, Limit: 10})
 	for _, task := range agenda.Tasks {
@@ -187,9 +187,6 @@ func (placementsStoppedCmd) Run(e *env) error {
 				p.f("There are no stopped placements to show.\n")
 			default:
 				table(p, "ID|PERSON OR ROOM|SINCE|STOPPED BY", rows)
-			}
-			if len(attention.OlderComputers) > 0 {
-				p.f("\nSome leads may not see these stops. %s\n", line(attention.OlderComputersWords()))
 			}
 		})
 	})

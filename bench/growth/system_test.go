@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"settle.example/settle/internal/test/earlier"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
 	"settle.example/settle/marketplace/sqlite"
@@ -74,9 +75,14 @@ func (c computer) copyFor(program string) computer {
 	return other
 }
 
+// shareWith gives a copy of this folder, which an earlier release runs, the same entries.
 func (c computer) shareWith(other computer) {
 	bundle := filepath.Join(c.b.TempDir(), "all.settle")
 	c.run("bundle", "export", bundle)
+	c.withStore(func(s *sqlite.Store) {
+		_, key, err := s.Identity(c.b.Context())
+		earlier.Rewrite(c.b, bundle, must(key, err))
+	})
 	other.run("bundle", "import", bundle)
 }
 

@@ -227,7 +227,7 @@ func (p *Plan) gather(ctx context.Context, store Doer, one string, read func(*Ro
 			p.caution("%s", strings.Replace(what, "(%s)", "("+linesNamed(p.lacking[what])+")", 1))
 		}
 	}
-	return p.warnOfOlderVersions(ctx, store)
+	return nil
 }
 
 // parse returns the rows that can be read, oldest answer first, and the line that uses each key.

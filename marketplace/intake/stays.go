@@ -82,7 +82,6 @@ func PlanStays(ctx context.Context, store Doer, t *Table, m Mapping, a Answers, 
 	}
 	// Bookings go first, so that a guest who also has a finished stay gets an open record.
 	err = p.try(ctx, store, slices.Concat(l.removals, bookings, finished))
-	isFinished := func(c marketplace.Command) bool { return c.(marketplace.ImportStay).Stay.Nights.To <= l.today }
 	if slices.ContainsFunc(p.Commands, isHistory) {
 		p.caution("Finished stays count in reports, but not in rent owed. Check that their hosts have been paid.")
 		if read.says("payer") {
@@ -92,10 +91,6 @@ func PlanStays(ctx context.Context, store Doer, t *Table, m Mapping, a Answers, 
 	if slices.ContainsFunc(p.Commands, l.addsPastNights) {
 		p.Remarks = append(p.Remarks, Remark{Text: "Rent owed will include the past nights of current stays. " +
 			"If the trust has already paid for a month, record it as “Paid outside Settle” before you export it."})
-	}
-	if l.computers > 1 && slices.ContainsFunc(p.Commands, isFinished) {
-		p.Remarks = append(p.Remarks, Remark{Text: "Settle 0.3.0 and earlier do not count imported stays that have finished. " +
-			"Update every computer that is used for reports."})
 	}
 	return p, err
 }

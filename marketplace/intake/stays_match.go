@@ -22,8 +22,7 @@ type stayList struct {
 	today   marketplace.Date
 	options RoomOptions
 
-	computers int       // in the system
-	weekly    rentRange // see weeklyAmounts
+	weekly rentRange // see weeklyAmounts
 
 	plan      *Plan
 	own       map[marketplace.ID]bool // the finished stays that came from this list
@@ -85,7 +84,7 @@ func (l *stayList) match(ctx context.Context, store Doer) error {
 		return err
 	}
 	return inspect(ctx, store, func(v marketplace.View) error {
-		l.view, l.today, l.computers = v, marketplace.DateOf(v.Now()), len(v.System().Devices)
+		l.view, l.today = v, marketplace.DateOf(v.Now())
 		if err := cmp.Or(l.readStays(), l.readPayments()); err != nil {
 			return err
 		}

@@ -198,7 +198,6 @@ type Details struct {
 	continues  bool              // see [marketplace.Room.Continues]
 	addsGuest  bool
 	reinstates bool
-	rents      string // of a stay that has more than one
 	practice   bool
 
 	PhoneUnreadable bool // a number may be saved for the user, but this computer cannot read it
@@ -255,9 +254,6 @@ func (a *Agreement) Describe(v marketplace.View) (err error) {
 		a.booking, a.arrived = b, b.ArrivedOn
 		a.jobs, a.aJob = jobsOf(b)
 		a.needsCheck = room.NeedsRightToRent(b)
-		if len(b.Earlier) > 0 {
-			a.rents = b.Rents()
-		}
 		a.counted, a.total = b.Counted(marketplace.InstantOf(v.Now()))
 		if check := room.RightToRent(b, marketplace.InstantOf(v.Now())); check.Needed && !check.Seen {
 			a.checkFrom = check.From

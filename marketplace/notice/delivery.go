@@ -26,8 +26,11 @@ func (n *Notice) isOverdue(now marketplace.Instant) bool {
 }
 
 func (n *Notice) reasonNotReceived() string {
-	if n.delivery() == delivery.NeedsFile {
+	switch n.delivery() {
+	case delivery.NeedsFile:
 		return notReceived + " Phone them, or send them a transfer file and import one back."
+	case delivery.NeedsUpgrade:
+		return notReceived + " Phone them, and ask them to install the latest version of Settle."
 	}
 	return notReceived
 }

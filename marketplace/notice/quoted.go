@@ -1,8 +1,6 @@
 package notice
 
 import (
-	"cmp"
-	_ "embed"
 	"slices"
 	"strings"
 
@@ -26,7 +24,7 @@ func (n Notice) Wordings() string {
 		checkFlightNumber, askForContact, askForNumber, numberForDriver, latestDetails, agreementIsAttached, thanksForAgreeing,
 		marketplace.FirstNight{Undecided: true}.ForHost(), aboutTheDates, payment.NightsStayed, payment.AmendAgreement, "Ask " + howToCheck,
 	}, signOff(n.ID, n.LeadName, orgname.Short(n.LeadOrgName)), n.whoAndWhen(n.Since), n.guestLines(false), n.whoToCall(),
-		n.earlierWordings(), n.wordingsBeforeLayout())
+		n.optionalLines())
 	if !n.Room.IsZero() { // it may have been sent before the guest arrived or left, or the check could be made
 		n.Agreement = new(*n.Agreement)
 		n.checkIsOpen = false
@@ -39,77 +37,38 @@ func (n Notice) Wordings() string {
 	return stepNumber.ReplaceAllString(strings.Join(all, "\n"), "$1 $2\n$2") + "\n"
 }
 
-// wordingsBeforeLayout has the sentences and rows that 0.10.0 sends, and this version does not. Never reword them.
-func (n *Notice) wordingsBeforeLayout() block {
-	b := slices.Concat(block{sentencesBeforeLayout, strings.Replace(n.howToReach, "Urgent or out of hours: ", "\n", 1)},
-		signOff(n.ID, n.LeadName, n.LeadOrgName), signOff(n.ID, n.LeadName, n.LeadOrgName, n.LeadsOwnNumber))
-	if n.Room.IsZero() {
-		return b
-	}
-	var terms block
-	rows := n.rows()
-	terms.addRows(rows.Arrives, rows.Leaves, rows.Rent, rows.Total, rows.Extra)
-	terms = append(terms, n.payers(rows)...)
+// optionalLines has what an email of 0.11.0 or later may have said, although today's would leave it out.
+func (n *Notice) optionalLines() block {
+	b := block{"Can you help a colleague?"}
 	for _, g := range n.Introduction.Guests {
-		terms.add("Flight number", typed(g.Flight))
-		terms.add("Terminal", typed(g.Terminal))
+		b.add("Guest’s name", typed(g.Name))
+		b.add("Flight number", typed(g.Flight))
+		b.add("Terminal", typed(g.Terminal))
 	}
-	booked := n.Dates.From - marketplace.RightToRentWindow(n.Since.Date())
-	text := strings.Join(terms, "\n")
-	return append(b, text, strings.ReplaceAll(text, "(was ", "(instead of "), // as 0.7.0 puts it
-		"Do this on or after "+booked.Long()+", and keep a dated copy.", "Rent still counts from "+n.Dates.From.DayAndMonth()+".")
-}
-
-//go:embed quoted.txt
-var sentencesBeforeLayout string
-
-// earlierWordings has the sentences that versions up to 0.9.0 send, and this one may not. Never reword them.
-func (n *Notice) earlierWordings() block {
-	b := block{
-		"Hello " + typed(n.Name) + ",", "Can a new colleague stay in your room?", "Can you help a colleague?",
-		"This booking is confirmed. Thank you for hosting.", agreeMeetingPoint, greetByName,
-		"You would meet them at the airport and take them to where they are staying.",
-		"Reply with “yes” or “no”, and a recruitment lead will record your answer.",
-		"We will only give the guest your address once you have accepted and we have confirmed the booking.",
-		"We will ask you before changing the booked dates.", "The arrangements have not changed.", "Thank you. Your booking is confirmed.",
-		"To contact " + typed(cmp.Or(n.LeadName, "the recruitment lead")) + ", reply to this email.",
-		"1. By law, you must check each adult’s right to rent. See below.",
-		"The recruitment lead can help.", "Please tell us when you have done the check.",
-		"We do not email your guest’s phone number. If you would like it, ask the recruitment lead to phone you.",
+	if n.Introduction.Lead != "" {
+		b.add("Lead’s phone", typed(n.Introduction.Lead))
 	}
 	unchanged := *n.Agreement
 	unchanged.Changes = nil
 	b = append(b, (&Notice{Agreement: &unchanged}).headline())
-	if n.Introduction.Lead != "" {
-		b.add("Lead’s phone", typed(n.Introduction.Lead))
-	}
 	if !n.Lands.IsZero() {
 		b.add(n.landingLabel(), n.landing())
 	}
 	if n.Room.IsZero() {
-		for _, g := range n.Introduction.Guests { // up to 0.11.0
-			b.add("Guest’s name", typed(g.Name))
-		}
-		b = append(b, "Open Settle to see who your guest is.")
 		b.add("Type of help", n.Help.Label())
-		b.add("Address", n.whereTheAddressIs())
-		return b
+		return append(b, agreeMeetingPoint, greetByName, n.whereTheAddressIs())
 	}
 	b.add("Room", typed(n.RoomTitle))
-	b.add("Dates", n.stayDates())
-	b.add("Rent", cmp.Or(n.rents, n.Week.Week()))
-	if n.Pays != "" {
-		b.add("Who pays", typed(n.Pays))
-	}
+	b.add("Dates", n.wholeStay(n.Dates))
 	if n.jobs != "" {
 		b.add("Guest’s job", n.jobs)
 	}
 	if n.Key.Kind == kindCorrected {
 		b.add("Correction", n.corrected())
 	}
-	if n.change != (Change{}) {
-		b.add("New dates", n.wholeStay(cmp.Or(n.change.Dates, n.Dates)))
-		b.add("New rent", marketplace.RentFromNight(n.change.Week, n.change.RentFrom))
-	}
-	return b
+	rows := n.rows()
+	b.addRows(rows.Arrives, rows.Leaves, rows.Rent, rows.Total, rows.Extra)
+	return slices.Concat(b, n.payers(rows), block{
+		"Rent still counts from " + n.Dates.From.DayAndMonth() + ".", "We send this to finance after each month ends.",
+	})
 }

@@ -186,13 +186,6 @@ func (n *Notice) isAboutRentDue() bool {
 	return (n.Key.Kind == kindPayer || n.Key.Kind == kindTerms || n.Departure.EndsStay() || !n.change.RentFrom.IsZero()) && n.counted.Nights() > 0
 }
 
-func (n *Notice) stayDates() string {
-	if n.isAboutRentDue() {
-		return withNights(n.counted)
-	}
-	return n.wholeStay(n.Dates)
-}
-
 func (n *Notice) corrected() string {
 	if n.counted.Nights() <= 0 {
 		return "The stay booked from " + n.wholeStay(n.Dates) + " has been removed, so no rent is due."

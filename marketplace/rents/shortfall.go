@@ -55,7 +55,7 @@ func hasLostAreas(current, earlier *marketplace.Cap) bool {
 func (s Shortfall) Words() (title, detail, action string) {
 	if s.Lost {
 		return "Some rental areas are missing from the rent cap that starts on " + s.From.Long(),
-			"This can happen if someone sets the cap using an older version of Settle. " +
+			"This can happen if someone set the cap in an earlier version of Settle. " +
 				"Restore the areas and their average rents so that hosts can offer rooms there.",
 			"Restore the missing areas"
 	}

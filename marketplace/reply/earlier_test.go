@@ -29,7 +29,7 @@ Before the guest moves in, please give us the dates of your gas safety check and
 Please answer by 7 January 2037, 09:00. Reply with “yes” or “no”, and a recruitment lead will record your answer. We will
 only give the guest your address once you have accepted and we have confirmed the booking.`
 
-func TestAYesMayQuoteTheRequestOfThisVersionOrAnEarlierOne(t *testing.T) {
+func TestAYesMayQuoteTheRequestButTheLeadReadsOneInUnknownWords(t *testing.T) {
 	o := newOffice(t)
 	a := o.asked[0]
 	a.Dates, a.Week = m.Range{From: m.NewDate(2037, 1, 25), To: m.NewDate(2037, 3, 22)}, 12000
@@ -41,9 +41,10 @@ func TestAYesMayQuoteTheRequestOfThisVersionOrAnEarlierOne(t *testing.T) {
 	a.Pays = strings.Join(a.Stay.ForReader(true), " ")
 	present := notice.Of([]notice.Agreement{*a}, a.Since)[0].Draft(a.Since).Body
 	a.AnswerBy += 7200 // their turn has been extended since
-	for _, request := range []string{earlierRequest, present} {
+	for request, want := range map[string]string{
+		present: accepts, strings.Replace(present, "£120", "£130", 1): "For you to decide", earlierRequest: "For you to decide",
+	} {
 		body := "Yes\n\n-----Original Message-----\nFrom: Settle\n\n" + request
-		starts(t, o.preview(o.email(asked, body)), accepts, body)
-		starts(t, o.preview(o.email(asked, strings.Replace(body, "£120", "£130", 1))), "For you to decide", body)
+		starts(t, o.preview(o.email(asked, body)), want, body)
 	}
 }

@@ -20,8 +20,8 @@ var (
 	quoteMarks  = regexp.MustCompile(`^[>\s]*`)
 	// ownLink is an Accept or Decline link, which a mail program may have wrapped or repeated. Thunderbird wraps it after "?".
 	ownLink = regexp.MustCompile(`<[^ <>]*\?\s*subject=[^ <>]*>|[^\s<>]*\?subject=[^\s<>]*`)
-	// answerBy matches the letters of the one sentence whose date cannot be worked out later. Its first form is 0.6.0's.
-	answerBy = regexp.MustCompile(`pleaseanswerby\d\d?[a-z]{3,9}\d{8}|please(answer|replyyesorno)by[a-z]{3,6}day\d\d?[a-z]{3,9}\d{4}`)
+	// answerBy matches the letters of the one sentence whose date cannot be worked out later.
+	answerBy = regexp.MustCompile(`please(answer|replyyesorno)by[a-z]{3,6}day\d\d?[a-z]{3,9}\d{4}`)
 	// leadsNumber is from a colleague's draft, and may only be saved on their computer. Its second form is a [pattern].
 	leadsNumber = regexp.MustCompile(`(\d{10,13}|0{1,4})reference`)
 	sentenceEnd = strings.NewReplacer(". ", ".\n", "? ", "?\n")

@@ -15,7 +15,7 @@ const (
 	asked   = "RE: Can you host a guest? TAG"
 	accepts = "Accepts."
 	unclear = "For you to decide. Settle is not sure of their answer."
-	quoted  = "Reply with “yes” or “no”, and a recruitment lead will record your answer.\nReference: REF"
+	quoted  = "Your guest only gets your address once we confirm.\nReference: REF"
 )
 
 func starts(t *testing.T, plan *reply.Plan, want string, about ...any) {

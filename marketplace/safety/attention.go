@@ -22,7 +22,7 @@ type Displaced struct {
 
 	// CameEarly is set if a guest who has landed does not feel safe there, although the booking has not begun.
 	CameEarly bool
-	// Unseen is set if it was requested on an older computer, or if no lead of the guest can see the stop.
+	// Unseen is set if a stopped lead requested it, or if no lead of the guest can see the stop.
 	Unseen bool
 	// StoppedLead names someone whom the stop covers, if they made the request or are a lead at the guest's trust.
 	StoppedLead string
@@ -129,14 +129,13 @@ func (d *desk) withLeads(x Displaced, s *stop, agreedBy string, request marketpl
 	}
 	isTheirLead := func(r reader) bool { return d.sys.IsLeadAt(r.Actor, x.Org, d.today) }
 	_, asker := d.sys.StandingOf(request)
-	x.Unseen = !d.seesStops(request.Device) || slices.Contains(s.hidden, asker.Person) ||
-		!slices.ContainsFunc(d.ableReaders(x.Org, s.hidden), isTheirLead)
+	x.Unseen = slices.Contains(s.hidden, asker.Person) || !slices.ContainsFunc(d.readersFor(x.Org, s.hidden), isTheirLead)
 	for _, r := range d.leadsAndCoordinators() {
 		if slices.Contains(s.hidden, r.Person) && (isTheirLead(r) || r.Person == asker.Person) {
 			x.StoppedLead = d.personName(r.Person)
 		}
 	}
-	x.Warning = d.leakWarning(x.Org, s.hidden)
+	x.Warning = d.unheardWarning(x.Org, s.hidden)
 	return x
 }
 
@@ -145,16 +144,14 @@ type Attention struct {
 	Incidents []IncidentDue
 	Corrected []Incident // the actor's own reports, whatever their role
 	Displaced []Displaced
-	Stops     []StopNews // for a coordinator
-	Awaited   bool       // see [StopsAwaited]
-
-	OlderComputers []string // for a coordinator, while there are stops: the leads who have one, by name
+	Stops     []Stop // for a coordinator to review
+	Awaited   bool   // see [StopsAwaited]
 
 	Vacancies   []marketplace.NameTeam // roles for guests that a stopped person still holds
 	Avoided     []marketplace.NameTeam // other roles, held by one of the guest's [AvoidedMembers]
 	Unconfirmed []marketplace.ID       // see [ConfirmComputers]
 	Invited     []Invited
-	Leaks       []Leak
+	Unheard     map[marketplace.ID]string // by guest; as [Displaced.Warning]
 	Privacy     safetyrows.Privacy
 
 	Renewals  []Approval // that expire within 60 days, or expired as recently
@@ -169,12 +166,6 @@ type Attention struct {
 	Oversight safetyrows.Oversight
 }
 
-// OlderComputersWords tells a coordinator what to do about OlderComputers. Settle cannot tell an older version from a
-// new one that has neither been used nor connected since the first stop.
-func (a *Attention) OlderComputersWords() string {
-	return notHeardFrom(a.OlderComputers)
-}
-
 // IncidentDue is an open incident that needs the actor.
 type IncidentDue struct {
 	Incident
@@ -182,16 +173,6 @@ type IncidentDue struct {
 	Quiet   marketplace.Instant // the time of its last note, if that is over 7 days ago
 	Passed  bool                // someone has passed it to the actor, and there has been no note since
 	Deleted bool                // it will soon be deleted
-}
-
-// StopNews is a stop that a coordinator should look at.
-type StopNews struct {
-	Stop
-	ToReview bool // it began, or its incident closed, recently, and no incident about it is open
-
-	// StillOffered is set if an older computer can still request one of its rooms, which Live lists, or offers.
-	StillOffered bool
-	Live         []marketplace.ID
 }
 
 const (
@@ -214,11 +195,10 @@ func AttentionOf(v marketplace.View, orgs []string) (Attention, error) {
 			booked := x.Booking != nil && slices.Contains(orgs, x.Booking.Facts.GuestOrg) // only they can end it
 			return !booked && !slices.Contains(orgs, x.Org) && !(x.Unseen && d.isCoordinator())
 		})
-		if d.isCoordinator() && len(d.stops().all) > 0 {
-			a.OlderComputers = d.leadsWithOlderComputers()
-			a.Stops = d.stopNews(len(a.OlderComputers) > 0)
+		if d.isCoordinator() {
+			a.Stops = d.stopsToReview()
 		}
-		a.Vacancies, a.Leaks = d.vacancies(orgs), d.leaks(orgs)
+		a.Vacancies, a.Unheard = d.vacancies(orgs), d.unheard(orgs)
 		a.Avoided = d.avoidedContacts(orgs, a.Vacancies)
 		a.Privacy = d.privacy(func(guest *marketplace.Arrival) bool {
 			return d.isCoordinator() || slices.Contains(orgs, guest.Facts.Org)
@@ -255,36 +235,16 @@ func (d *desk) incidentsDue(orgs []string) (all []IncidentDue) {
 	return all
 }
 
-func (d *desk) leadsWithOlderComputers() (names []string) {
-	for _, r := range d.leadsAndCoordinators() {
-		if slices.ContainsFunc(r.devices, func(id marketplace.DeviceID) bool { return !d.seesStops(id) }) {
-			names = append(names, d.personName(r.Person))
-		}
-	}
-	slices.Sort(names)
-	return names
-}
-
-func (d *desk) stopNews(olderComputers bool) (all []StopNews) {
+// stopsToReview returns the stops that began, or whose incident closed, recently, unless an incident about them is open.
+func (d *desk) stopsToReview() (all []Stop) {
 	var listed []marketplace.ID
 	for _, s := range slices.Backward(d.stops().all) {
 		if slices.Contains(listed, s.subject()) {
 			continue
 		}
 		listed = append(listed, s.subject())
-		news := StopNews{ToReview: d.needsReview(s)}
-		if olderComputers {
-			for _, r := range d.rooms(s.filter()) {
-				if r.State == marketplace.RoomLive {
-					news.Live = append(news.Live, r.ID)
-				}
-			}
-			offers, err := d.index.Offers(ids(s.person))
-			news.StillOffered = d.found(err) && len(news.Live)+len(offers) > 0
-		}
-		if news.ToReview || news.StillOffered {
-			news.Stop = d.describeStop(s)
-			all = append(all, news)
+		if d.needsReview(s) {
+			all = append(all, d.describeStop(s))
 		}
 	}
 	return all

@@ -3,22 +3,17 @@ package safety
 import (
 	"slices"
 
-	"settle.example/settle/internal/feature/older"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
-// Duties returns what a computer writes by itself after some changes. Only a lead's or coordinator's does more than
-// announce its version.
+// Duties returns what a lead's or coordinator's computer writes by itself after some changes.
 func (Guards) Duties(v marketplace.View, changes *safetyrows.Changes) ([]marketplace.Draft, error) {
-	if v.Actor().Person.IsZero() {
+	if !isStaff(v.Actor()) {
 		return nil, nil
 	}
 	return decide(v, func(d *desk) error {
-		d.announceUpdate(changes)
-		if !isStaff(d.me) {
-			return nil
-		}
+		d.announce(changes)
 		changed := map[safetyrows.List][]marketplace.ID{}
 		for _, key := range changes.Lists {
 			changed[key.List] = append(changed[key.List], key.About)
@@ -47,40 +42,6 @@ func (Guards) Duties(v marketplace.View, changes *safetyrows.Changes) ([]marketp
 		return nil
 	})
 }
-
-// announceUpdate waits until it matters, or a lead joins or saves something, so that merely opening Settle or importing
-// a transfer file leaves nothing to share.
-func (d *desk) announceUpdate(changes *safetyrows.Changes) {
-	due := d.level(d.me.Device).Announcement()
-	if len(due) > 0 && d.levelMatters(changes) {
-		d.drafts = append(d.drafts, due...)
-	}
-}
-
-func (d *desk) levelMatters(changes *safetyrows.Changes) bool {
-	if isStaff(d.me) && (changes.Acted || changes.NewRoles || d.mustShowItSeesStops(changes)) {
-		return true
-	}
-	matters, err := older.Matters(d.View)
-	return d.found(err) && matters
-}
-
-func (d *desk) mustShowItSeesStops(changes *safetyrows.Changes) bool {
-	if !changes.Members && len(changes.Lists) == 0 || d.level(d.me.Device) >= older.KeepsAway {
-		return false
-	}
-	return len(d.listed(safetyrows.Stops, marketplace.ID{}))+len(d.listed(safetyrows.Incidents, marketplace.ID{})) > 0
-}
-
-func (d *desk) level(device marketplace.DeviceID) older.Level {
-	return cached(d, device, func() older.Level {
-		level, err := older.LevelOf(d.View, device)
-		d.found(err)
-		return level
-	})
-}
-
-func (d *desk) seesStops(device marketplace.DeviceID) bool { return d.level(device) >= older.SeesStops }
 
 func (d *desk) keepApprovals(changed map[safetyrows.List][]marketplace.ID) {
 	people := changed[safetyrows.Approvals]

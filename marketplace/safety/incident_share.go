@@ -33,7 +33,7 @@ func (d *desk) readersOf(t *thread) []reader { return d.withoutWithheld(t, d.rea
 
 // ableReadersOf returns who can read an incident now.
 func (d *desk) ableReadersOf(x *incident) []reader {
-	return d.withoutWithheld(x.thread, d.ableReaders(x.thread.org, x.hidden))
+	return d.withoutWithheld(x.thread, d.readersFor(x.thread.org, x.hidden))
 }
 
 // notSharedWith returns who could read an incident if it were shared with them.

@@ -102,20 +102,10 @@ func TestSomeoneOwnsASafetyIncidentUntilItIsClosed(t *testing.T) {
 	expect.Equal(t, []any{x.Open, x.Outcome, x.Stopped}, []any{false, "Referred to safeguarding.", s.hana.Person})
 	expect.Len(t, x.History, 4)
 	expect.Len(t, s.attention(s.cora).Incidents, 0)
-	expect.Equal(t, s.attention(s.cora).Stops[0].ToReview, true)
+	expect.Len(t, s.attention(s.cora).Stops, 1)
 
 	s.do(s.cora, safety.ReopenIncident{Incident: id, Text: "Another guest has come forward."})
 	expect.Equal(t, read(s, s.cora, safety.IncidentByID, id).Open, true)
-}
-
-func TestSomeoneWithAnOlderComputerCannotOwnAnIncident(t *testing.T) {
-	s := newScheme(t)
-	old := s.Join("Olga Old", "RA2", marketplace.RoleLead)
-	pass := safety.TakeIncident{Incident: s.report(safety.KindHome), Owner: old.Person}
-	s.refused(s.lea, pass, marketplace.Refused)
-	old.DoSafetyDuties() // she updates Settle
-	s.do(s.lea, pass)
-	expect.Equal(t, read(s, old, safety.IncidentByID, pass.Incident).OwnerName, "Olga Old")
 }
 
 func TestAHostSeesHerOwnReportAndNoMore(t *testing.T) {

@@ -334,15 +334,11 @@ func BriefingFor(v marketplace.View, c Report) (Briefing, error) {
 		m.content(c.Kind, "") // names the room
 		b.About, _ = d.describeMatter(&m)
 		readers := "the coordinators and the recruitment leads"
-		if !slices.ContainsFunc(d.readersFor(m.org, m.hidden), isCoordinator) { // one who has only to update still counts
-			readers = "the recruitment leads"
-		}
-		switch able := d.ableReaders(m.org, m.hidden); {
-		case len(d.readersFor(m.org, m.hidden)) == 0:
-			b.Warning = d.nobodyCanRead(&m)
+		switch able := d.readersFor(m.org, m.hidden); {
 		case len(able) == 0:
-			b.Warning = "Nobody can read this report until they update Settle. " + d.guardianAdvice(&m)
+			b.Warning = d.nobodyCanRead(&m)
 		case !slices.ContainsFunc(able, isCoordinator):
+			readers = "the recruitment leads"
 			b.Warning = "No coordinator can read this report. " + d.guardianAdvice(&m)
 			fallthrough
 		default:

@@ -149,19 +149,6 @@ func TestAStoppedVolunteerIsNotSuggested(t *testing.T) {
 	expect.Equal(t, s.attention(s.lea).Displaced[0].Pairing.ID, pairing)
 }
 
-func TestTheCoordinatorHearsOfOlderComputers(t *testing.T) {
-	s := newScheme(t)
-	s.do(s.lea, safety.StopPlacements{Subject: s.hana.Person})
-	expect.Len(t, s.attention(s.cora).OlderComputers, 0)
-	old := s.Join("Olga Old", "RXX", marketplace.RoleLead) // it does no safety duties, and cannot read the stop yet
-	request := old.Request(s.room, old.Arrival(), s.Stay(40, 14))
-	a := s.attention(s.cora)
-	expect.Equal(t, a.OlderComputers, []string{"Olga Old"})
-	expect.Equal(t, a.Stops[0].Live, []marketplace.ID{s.room})
-	expect.Len(t, a.Displaced, 1)
-	expect.Equal(t, a.Displaced[0].Booking.ID, request)
-}
-
 func TestAStoppedLeadsOwnEntryCannotHideTheStop(t *testing.T) {
 	s := newScheme(t, marketplace.RoleLead)
 	stop := s.do(s.lea, safety.StopPlacements{Subject: s.room})

@@ -148,13 +148,6 @@ func (d *desk) readersFor(org string, except []marketplace.ID) []reader {
 	})
 }
 
-// ableReaders is readersFor without those who will only be able to read once they update Settle.
-func (d *desk) ableReaders(org string, except []marketplace.ID) []reader {
-	return slices.DeleteFunc(d.readersFor(org, except), func(r reader) bool {
-		return r.Person != d.me.Person && !slices.ContainsFunc(r.devices, d.seesStops)
-	})
-}
-
 func isCoordinator(r reader) bool { return r.Roles.Has(marketplace.RoleCoordinator) }
 
 // Limits that keep a note within what the store accepts.

@@ -49,17 +49,15 @@ func TestSomeoneIsWarnedIfNobodyCouldReadTheirReport(t *testing.T) {
 	expect.Contains(t, warning(), "Nobody in Settle could read")
 	_, err := only.Try(safety.Answers{Booking: booking, From: m.SideHost, Safe: m.WishNo})
 	expect.Equal(t, m.CodeOf(err), m.Refused)
-	w.Join("Old Lead", "RA2", m.RoleLead)
-	expect.Contains(t, warning(), "until they update Settle")
+	w.Join("New Lead", "RA2", m.RoleLead)
+	expect.Contains(t, warning(), "No coordinator can read")
 }
 
 func TestALeadIsWarnedOfAComputerThatWouldPassOnNewDetails(t *testing.T) {
 	s := newScheme(t)
-	s.Join("Old Lead", "RA2", m.RoleLead).Write(m.Draft{Fact: &m.DeviceUpdated{}})
 	s.Join("Quiet Lead", "RA2", m.RoleLead)
 	s.report(safety.KindSafety)
 	warning := s.attention(s.lea).Displaced[0].Warning
-	expect.Contains(t, warning, "Old Lead last used an older version")
 	expect.Contains(t, warning, "cannot confirm that the stop has reached Quiet Lead.")
 }
 

@@ -219,13 +219,12 @@ func TestALeadIsWarnedOfComputersThatMayPassDetailsOn(t *testing.T) {
 	k.helps(m.OfferPickup)
 	idle := invite(t, k.coordinator, k.c, t.TempDir(), "Olga Old", "RXX", m.RoleHost)
 	even(t, k.coordinator, idle)
-	// Her computer has not heard of this, so it has not announced its version.
+	// Her computer has not heard of this, so it has not announced itself.
 	k.do(k.coordinator, m.ChangeRoles{Person: k.person(idle), Org: "RXX", Roles: m.RoleLead})
 	k.stop()
 	k.wantAll("the lead's tasks", k.pages(k.lead), "cannot confirm that the stop has reached Olga Old")
-	k.wantNone("the lead's tasks", k.pages(k.lead), "older version")
 	even(t, k.lead, idle)
-	k.wantNone("the lead's tasks", k.pages(k.lead), "reached Olga Old", "older version")
+	k.wantNone("the lead's tasks", k.pages(k.lead), "reached Olga Old")
 }
 
 func TestAHostCannotTellThatHerGuestHasArrivedElsewhere(t *testing.T) {

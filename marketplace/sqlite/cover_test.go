@@ -187,7 +187,6 @@ func (c *covering) checkAgreement() {
 		c.notePromises(s)
 		expect.Equal(c, c.roomOn(s).Keeper, c.roomOn(c.ann).Keeper)
 		expect.Equal(c, sure(s.Digest(c.Context())), sure(c.ann.Digest(c.Context())))
-		expect.Len(c, c.tasksAbout(s, "older_settle"), 0)
 		expect.Len(c, c.tasksAbout(s, m.TaskAwaitKeeper), 0)
 	}
 }

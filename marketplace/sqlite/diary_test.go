@@ -158,13 +158,3 @@ func TestDiaryShowsAHostsNoteBeforeARequest(t *testing.T) {
 	k.do(k.lead, diary.MarkDone{Note: note})
 	expect.Lacks(t, warnings(k.lead, request), "Send nobody yet")
 }
-
-func TestDiaryAllowsForAColleagueWhoseVersionIsNotKnown(t *testing.T) {
-	t.Parallel()
-	founder, c := found(t)
-	lead := invite(t, founder, c, t.TempDir(), "Lea Lead", "RA2", m.RoleHost)
-	even(t, founder, lead)
-	do(t, founder, m.ChangeRoles{Person: personAt(t, lead), Org: "RA2", Roles: m.RoleLead})
-	add := diary.Add{About: diary.Nobody, Text: "Order SIM cards", Owner: personAt(t, lead)}
-	expect.Contains(t, strings.Join(caution.Load(t.Context(), founder, add).WithNames(), " "), "may have just joined")
-}

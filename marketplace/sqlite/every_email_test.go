@@ -304,7 +304,7 @@ func (b *postbag) checkThanks(e posted, body string) {
 	}
 }
 
-// checkReplies answers above each part of a question, and above the same question as 0.10.0 wrote it.
+// checkReplies answers above each part of a question. The lead has to read a quotation in the words of 0.10.0.
 func (b *postbag) checkReplies(e posted) {
 	earlier := string(sure(os.ReadFile(filepath.Join("testdata", "emails-0.10.0", b.way+"-"+e.to+"-"+e.step+".txt"))))
 	earlier = strings.ReplaceAll(earlier, "REF", tagged.FindStringSubmatch(e.subject)[1])
@@ -315,7 +315,7 @@ func (b *postbag) checkReplies(e posted) {
 			quoted := strings.Replace(body, "Recruitment lead:", added+"Recruitment lead:", 1)
 			inbox.Add("reply.eml", strings.NewReader("From: "+e.to+"@example.org\nSubject: RE: "+e.subject+"\n"+quoted))
 			item := sure(reply.Preview(b.t.Context(), b.lead, inbox)).Items[0]
-			expect.Equal(b.t, item.Outcome == reply.Ready, want, e.step, item.Reason, item.Text())
+			expect.Equal(b.t, item.Outcome == reply.Ready, want && body != plain+earlier, e.step, item.Reason, item.Text())
 		}
 	}
 }

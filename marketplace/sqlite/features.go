@@ -5,7 +5,6 @@ import (
 	"settle.example/settle/internal/feature/diary"
 	recordhistory "settle.example/settle/internal/feature/history"
 	"settle.example/settle/internal/feature/lookup"
-	"settle.example/settle/internal/feature/older"
 	"settle.example/settle/internal/feature/probable"
 	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/marketplace"
@@ -80,7 +79,6 @@ type wholeIndex interface {
 	marketplace.SafeguardIndex
 	marketplace.SealedIndex
 	moverows.Index
-	older.Index
 	recordhistory.Index
 	safetyrows.Ahead
 	safetyrows.Index

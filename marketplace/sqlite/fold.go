@@ -386,7 +386,7 @@ func projectAnyStatement(ctx context.Context, t *tx, a *aggregate, e *marketplac
 		}
 	}
 	for _, project := range []func(context.Context, *tx, *aggregate, *marketplace.Entry) (own bool, err error){
-		projectSafety, projectMessage, projectSharedContact, projectNotice, projectLink,
+		projectSafety, projectMessage, projectSharedContact, projectNotice, projectLink, projectVersion,
 	} {
 		if own, err := project(ctx, t, a, e); own || err != nil {
 			return err

@@ -59,16 +59,12 @@ func (w *logWriter) writeDrafts(ctx context.Context, drafts []marketplace.Draft)
 	if err != nil {
 		return r, err
 	}
-	var needed []marketplace.Ref
 	for i, d := range drafts {
 		l, err := w.append(ctx, sealedDraft{d, private[i]})
 		if err != nil {
 			return r, err
 		}
 		ref := marketplace.Ref{Device: marketplace.DeviceID(l.Device), Seq: l.Seq}
-		if !d.ForOlderVersions {
-			needed = append(needed, ref)
-		}
 		r.Refs = append(r.Refs, ref)
 		r.Subjects = append(r.Subjects, marketplace.RecordOf(marketplace.ID(l.Subject), d.Fact))
 		r.Began = append(r.Began, marketplace.SubjectOf(ref))
@@ -80,7 +76,7 @@ func (w *logWriter) writeDrafts(ctx context.Context, drafts []marketplace.Draft)
 		return r, err
 	}
 	w.saved = r
-	return r, w.inEffect(ctx, needed)
+	return r, w.inEffect(ctx, r.Refs)
 }
 
 // makeRings writes the rings that sealing asked for.

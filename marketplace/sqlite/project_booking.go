@@ -16,7 +16,7 @@ var bookingColumnNames = []string{
 	"people", "starts", "ends", "week", "state", "deadline", "held_from", "held_to", "arrived_on", "left_on", "rtr_seen", "rtr_on", "via", "way_in_at",
 	"asked_at", "accepted_at", "confirmed_at", "ended_by", "reason", "ended_at", "news_at", "consent_at", "owner",
 	"guests_at", "room_changed", "disputed", "rent_at", "site", "calendar_at",
-	"repriced", "corrected_at", "reinstated_until", "varied_at", "rtr_misfiled",
+	"corrected_at", "reinstated_until", "varied_at",
 }
 
 var bookings = newProjection("booking", "booking", bookingColumnNames...)
@@ -137,7 +137,7 @@ func rowsOfBooking(r *marketplace.Room, b *marketplace.Booking) (rows bookingRow
 		len(b.RightToRent) > 0, oldestCheck(r, b), b.Via, b.WayInAt, b.RequestedAt, max(b.AcceptedAt, b.ConsentAt), b.ConfirmedAt,
 		b.By, b.Reason, b.EndedAt, news.At, b.ConsentAt, orNull(r.Owner), changed.At, r.ChangedSince(b), b.Dispute() != nil,
 		b.RentChangedAt, b.Facts.Site, b.PendingDates().Since,
-		b.Corrected.Repriced, b.Corrected.NightsAt, r.ReinstatedUntil(b), variedAt(b), b.Corrected.CheckMisfiled,
+		b.Corrected.NightsAt, r.ReinstatedUntil(b), variedAt(b),
 	}}
 	for _, c := range b.Changes {
 		if !c.RentFrom.IsZero() && !b.CanTake(&c) {

@@ -10,7 +10,7 @@ import (
 
 var (
 	offerWrite = upsert("offer", "offer", "offer", "id", "kind", "volunteer", "org", "languages", "outcodes", "airports", "days", "capacity", "starts", "until",
-		"state", "lapses", "taken", "text_entry", "import_key", "keeper", "volunteer_left", "note_entry", "covered")
+		"state", "lapses", "taken", "text_entry", "import_key", "keeper", "volunteer_left", "note_entry")
 	pairingColumnNames = []string{
 		"id", "offer", "asked_entry", "arrival", "guest_org", "lead", "at", "deadline", "state", "reason",
 		"finished_on", "asked_at", "answered_at", "ended_by", "called_off", "consent_at", "stopped_at", "noted_at", "details",
@@ -37,7 +37,7 @@ func projectOffer(ctx context.Context, t *tx, a *aggregate, o *marketplace.Offer
 	f := &o.Facts
 	if err := t.exec(ctx, offerWrite, a.id, a.subject, f.Kind, f.Volunteer, f.Org, joinCodes(f.Languages), joinCodes(f.Outcodes), joinCodes(f.Airports), f.Days,
 		o.Means, f.From, f.Until, o.State, o.HeardOn()+marketplace.OfferLasts+1, o.Taken(), text, orNull(f.Import),
-		o.Keeper, t.sys.HasLeft(f.Volunteer, 0), note, o.Kept.Covered()); err != nil {
+		o.Keeper, t.sys.HasLeft(f.Volunteer, 0), note); err != nil {
 		return err
 	}
 	return projectPairings(ctx, t, a.id, o)

@@ -15,7 +15,7 @@ import (
 var rooms = newProjection("room", "room", "room", "id", "sum", "ranges_sum", "home", "host", "host_org", "supply", "outcode", "lat", "lon", "area", "included",
 	"bed", "bathroom", "shared", "features", "guests", "min_nights", "max_nights", "notice_days", "gap_days", "week", "state",
 	"lapses", "pending", "photo", "text_entry", "sealed", "import_key", "keeper", "checked_until", "owner", "safety_dated",
-	"household_entry", "commutes", "covered", "rehosted", "adults", "children", "offered_at", "host_left")
+	"household_entry", "commutes", "rehosted", "adults", "children", "offered_at", "host_left")
 
 // storedRoom holds the stored values that a room's new projection is compared with.
 type storedRoom struct {
@@ -140,7 +140,7 @@ func roomRow(r *marketplace.Room) row {
 		orNull(f.Home), orNull(f.Host), f.HostOrg, f.Supply, f.Outcode, f.Cell.Lat, f.Cell.Lon, f.Area, f.Included & marketplace.PricedServices,
 		f.Bed, f.Bathroom, f.Shared, f.Features, max(f.Guests, 1), f.MinNights, f.MaxNights, f.NoticeDays, f.GapDays, r.Week, r.State,
 		r.ConfirmedUntil() + 1, f.Pending, photo, r.Text, r.Sealed, orNull(f.Import), r.Keeper[:], r.CheckedUntil, orNull(r.Owner),
-		!f.Lacks().SafetyDates, r.HouseholdEntry(), commutes, r.Kept.Covered(), r.HasFormerHost(), f.Household.Adults, f.Household.Children,
+		!f.Lacks().SafetyDates, r.HouseholdEntry(), commutes, r.HasFormerHost(), f.Household.Adults, f.Household.Children,
 	}
 }
 

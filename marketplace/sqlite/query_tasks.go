@@ -88,7 +88,7 @@ func (a *asking) taskRows(ctx context.Context, q today.Query) (rows *taskrows.Ro
 	if a.me.Device == a.self { // these depend on this device's keys and notes
 		readers = append(readers, a.readHomes, a.readComputer, a.readUndone, a.readHeldUp, a.readAccess, a.readHandovers, a.readSafety)
 		readers = append(readers, a.readDelivery, a.readIdle, a.readCancellations, a.readReminders)
-		readers = append(readers, a.readUncopied, a.readOlder, a.readWaitingMatches)
+		readers = append(readers, a.readUncopied, a.readWaitingMatches)
 	}
 	for _, read := range readers {
 		if err := read(ctx, rows); err != nil {

@@ -149,9 +149,9 @@ func (a *asking) delivery(ctx context.Context) (s delivery.Standing, err error) 
 	if err != nil {
 		return s, err
 	}
-	// A stop makes a computer announce its version. Counting that as a change would show the stop to a stopped person.
+	// A stop can make a computer announce itself. Counting that as a change would show the stop to a stopped person.
 	_, err = one(ctx, a, `SELECT e.id - ?1 FROM entry e CROSS JOIN aggregate g ON g.id = e.aggregate
-		WHERE e.id BETWEEN ?1 AND ?2 AND g.kind <> ?3
+		WHERE e.id BETWEEN ?1 AND ?2 AND g.kind <> ?3 AND g.id NOT IN (SELECT statement FROM version_seen)
 			AND NOT EXISTS (SELECT 1 FROM safety s WHERE s.statement = g.id AND s.list = ?4) ORDER BY e.id DESC LIMIT 1`,
 		[]any{rowID(log, 0), rowID(log, maxSeq), marketplace.AggregateLetter, int(safetyrows.Updates)}, &s.Latest)
 	if err != nil {
@@ -190,6 +190,10 @@ func (a *asking) otherComputers(ctx context.Context, log int64) ([]delivery.Comp
 			heard[c.Device] = c
 			return err
 		})
+	if err != nil {
+		return nil, err
+	}
+	versions, err := a.versionsSeen(ctx)
 	replaced, nodes := map[marketplace.DeviceID]bool{}, map[marketplace.DeviceID]bool{}
 	for _, d := range a.sys.Devices {
 		if !d.Of.IsZero() {
@@ -210,6 +214,9 @@ func (a *asking) otherComputers(ctx context.Context, log int64) ([]delivery.Comp
 			c.Holds = 0
 		}
 		c.Device, c.Person, c.AlwaysOn = id, d.Person, nodes[id]
+		if seen := versions[id]; seen.outdated {
+			c.CutOff = seen.at
+		}
 		all = append(all, c)
 	}
 	return all, err

@@ -133,7 +133,7 @@ func needsNoReissue(fact marketplace.Fact) bool {
 	switch fact.(type) {
 	case *marketplace.SystemFounded, *marketplace.MemberJoined, *marketplace.KeeperBegan, *marketplace.OfferBegan, *marketplace.RingGranted, *marketplace.LogHeld, *marketplace.NodePlaced,
 		*marketplace.MemberCalled, *marketplace.NodeReady, *marketplace.AddressCopied, *marketplace.ContactShared, *marketplace.DeviceUpdated,
-		*marketplace.DeviceReads, *marketplace.KeysPassed:
+		*marketplace.DeviceReads, *marketplace.VersionSeen, *marketplace.KeysPassed:
 		return true
 	}
 	return false

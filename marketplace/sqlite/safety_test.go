@@ -216,9 +216,6 @@ func TestAStopReachesComputersThatJoinLater(t *testing.T) {
 	even(t, h.coordinator, second)
 	expect.Equal(t, h.finds(second), false)
 	expect.Len(t, h.incidents(second), 1)
-	for _, task := range h.tasks(h.coordinator) {
-		expect.NotEqual(t, task.Kind, "older_computers")
-	}
 }
 
 func TestTheLongestReportReachesManyLeads(t *testing.T) {

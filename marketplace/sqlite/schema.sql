@@ -98,13 +98,9 @@ CREATE TABLE room (
     children      INTEGER NOT NULL DEFAULT 0,
     commutes      TEXT    NOT NULL DEFAULT '', -- as a JSON list, if there are any
     offered_at    INTEGER NOT NULL DEFAULT 0, -- when its host sent it to their trust
-    covered       INTEGER NOT NULL DEFAULT 0, -- see Epoch.Covered
     rehosted      INTEGER NOT NULL DEFAULT 0, -- see Room.HasFormerHost
     keeper        BLOB              -- the keeping device's key
 ) STRICT;
-CREATE INDEX room_commutes ON room (state) WHERE commutes <> '';
-CREATE INDEX room_covered ON room (covered) WHERE covered;
-CREATE INDEX room_for_women ON room (state) WHERE features & {feature: women_guests};
 CREATE INDEX room_home ON room (home) WHERE home IS NOT NULL;
 CREATE INDEX room_owner ON room (owner) WHERE owner IS NOT NULL;
 CREATE INDEX room_host ON room (host) WHERE host IS NOT NULL;
@@ -205,8 +201,6 @@ CREATE TABLE booking (
     guests_at   INTEGER NOT NULL, -- when someone other than the host last changed who is; else 0
     rent_at     INTEGER NOT NULL, -- when a new rent took effect
     site        TEXT    NOT NULL DEFAULT '', -- the first guest's workplace, when a lead chose the room
-    repriced    INTEGER NOT NULL, -- see Corrections
-    rtr_misfiled INTEGER NOT NULL, -- likewise
     corrected_at INTEGER NOT NULL, -- see Corrections.NightsAt
     reinstated_until INTEGER NOT NULL, -- see Room.ReinstatedUntil
     room_changed INTEGER NOT NULL, -- its size or features, since a lead chose it
@@ -243,8 +237,6 @@ CREATE INDEX booking_host_away ON booking (ends) WHERE reason IN ({reason: host_
 CREATE INDEX booking_unsafe ON booking (ended_at) WHERE reason = {reason: safety}; -- only older versions write it
 CREATE INDEX booking_calendar ON booking (ends) WHERE calendar_at > 0;
 CREATE INDEX booking_disputed ON booking (arrived_on) WHERE disputed;
-CREATE INDEX booking_repriced ON booking (host, owner) WHERE repriced;
-CREATE INDEX booking_misfiled ON booking (ends) WHERE rtr_misfiled;
 CREATE INDEX booking_varied ON booking (varied_at) WHERE varied_at > 0;
 CREATE INDEX booking_news ON booking (news_at) WHERE news_at > 0;
 
@@ -380,10 +372,8 @@ CREATE TABLE offer (
     import_key     BLOB,
     volunteer_left INTEGER NOT NULL DEFAULT 0,
     note_entry     INTEGER NOT NULL DEFAULT 0,
-    covered        INTEGER NOT NULL DEFAULT 0, -- see Epoch.Covered
     keeper         BLOB              -- the keeping device's key
 ) STRICT;
-CREATE INDEX offer_covered ON offer (covered) WHERE covered;
 CREATE INDEX offer_import ON offer (import_key) WHERE import_key IS NOT NULL;
 CREATE INDEX offer_kind ON offer (kind, id);
 CREATE INDEX offer_volunteer ON offer (volunteer);
@@ -569,6 +559,14 @@ CREATE TABLE statement (
     entry     INTEGER NOT NULL
 ) STRICT;
 CREATE INDEX statement_kind ON statement (kind, entry);
+
+-- The statements about which computers need upgrading.
+CREATE TABLE version_seen (
+    statement INTEGER PRIMARY KEY,
+    device    BLOB    NOT NULL,
+    outdated  INTEGER NOT NULL,
+    clock     INTEGER NOT NULL
+) STRICT;
 
 -- The statements that link two bookings or two rooms, under each of the two.
 CREATE TABLE link (

@@ -116,9 +116,8 @@ func (w *week) noteMoves(fresh []*m.Entry) {
 			s := w.realStay(f.Booking)
 			s.assumed.From = cmp.Or(s.assumed.From, f.On)
 		case *m.BookingLeftOn:
-			if s := w.realStay(f.Booking); !s.neverCame { // otherwise it only ends the booking for older versions
-				s.assumed.To = cmp.Or(s.assumed.To, f.On)
-			}
+			s := w.realStay(f.Booking)
+			s.assumed.To = cmp.Or(s.assumed.To, f.On)
 		case *m.StayNoted:
 			if f.Booking.IsZero() {
 				w.realStay(m.SubjectOf(e.Ref)).seen = m.Range{From: f.Came, To: f.Left}

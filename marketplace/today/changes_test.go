@@ -54,15 +54,11 @@ func TestAProposalDoesNotHideThatTheDriverHasTheWrongFlight(t *testing.T) {
 
 func TestOneProblemIsOneTask(t *testing.T) {
 	c, id, guest := newColleagues(t), m.ID{1}, m.ID{2}
-	stop := func(person m.ID) safety.StopNews {
-		return safety.StopNews{Stop: safety.Stop{Person: person, Name: "Pia Stone"}, StillOffered: true}
-	}
 	for name, rows := range map[string]taskrows.Rows{
 		"no safety dates": {
 			Unready:  []taskrows.UnreadyRoom{undated(id)},
 			Listings: []taskrows.Listings{{Problem: taskrows.Incomplete, Own: []taskrows.Listing{{ID: id}}}},
 		},
-		"stopped twice": {Safety: safety.Attention{OlderComputers: []string{"Olga"}, Stops: []safety.StopNews{stop(id), stop(m.ID{3})}}},
 		"stopped driver": {
 			Safety: safety.Attention{Displaced: []safety.Displaced{{Guests: []m.ID{guest}, Offer: &m.Offer{}, Pairing: &m.Pairing{ID: id}}}},
 			Gaps: []taskrows.Gap{{

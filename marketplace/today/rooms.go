@@ -73,16 +73,12 @@ func (r *reader) listingText(problem taskrows.Problem, room taskrows.Listing) te
 	return text{title: fmt.Sprintf("Is %s still available?", name), detail: detail}
 }
 
-// homesOnlyAdvice offers the choice to cap only homes, which an older version can end without saying so.
+// homesOnlyAdvice offers the choice to cap only homes.
 func (r *reader) homesOnlyAdvice() string {
 	if policy, ok := r.sys.CapOn(r.today); !ok || policy.HomesOnly {
 		return ""
 	}
-	advice := " " + marketplace.HomesOnlyAdvice
-	if slices.ContainsFunc(r.sys.Caps, func(c marketplace.Cap) bool { return c.HomesOnly && c.From <= r.today }) {
-		advice += " This was selected before. Saving the cap in Settle 0.5.0 or earlier turns it off."
-	}
-	return advice
+	return " " + marketplace.HomesOnlyAdvice
 }
 
 func (r *reader) missingFrom(id marketplace.ID) string {

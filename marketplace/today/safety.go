@@ -15,8 +15,6 @@ const (
 	taskReportCorrected  marketplace.TaskKind = "report_corrected"
 	taskMoveGuest        marketplace.TaskKind = "move_guest"
 	taskReplaceVolunteer marketplace.TaskKind = "replace_volunteer"
-	taskOlderComputers   marketplace.TaskKind = "older_computers"
-	taskPlansNotPrivate  marketplace.TaskKind = "plans_not_private"
 	taskAwaitStops       marketplace.TaskKind = "await_stops"
 	taskConfirmComputer  marketplace.TaskKind = "confirm_computer"
 	taskReplaceContact   marketplace.TaskKind = "replace_contact"
@@ -269,10 +267,8 @@ func (r *reader) findStopTasks() {
 		})
 	}
 	for _, vacancy := range attention.Vacancies {
-		detail := "Their contact is no longer available. Settle has not told the contact this."
-		if !slices.ContainsFunc(attention.Leaks, func(leak safety.Leak) bool { return slices.Contains(leak.Guests, vacancy.Arrival) }) {
-			detail += " The contact will not see changes to their plans."
-		}
+		privacy := cmp.Or(attention.Unheard[vacancy.Arrival], "The contact will not see changes to their plans.")
+		detail := "Their contact is no longer available. Settle has not told the contact this. " + privacy
 		r.add(task{kind: taskReplaceContact, about: vacancy.Arrival}, func() text {
 			t := r.replaceContactText(vacancy, detail)
 			if len(attention.Vacancies) > maxNamed && vacancy.Role == marketplace.TeamLead {
@@ -282,7 +278,6 @@ func (r *reader) findStopTasks() {
 		})
 	}
 	r.findAvoidedContacts()
-	r.findLeaks()
 	for _, org := range r.affairs.Covered {
 		if r.sys.OrgOn(org, r.today) != org { // its successor has the task
 			continue
@@ -297,25 +292,19 @@ func (r *reader) findStopTasks() {
 	for _, person := range attention.Unconfirmed {
 		r.add(task{kind: taskConfirmComputer, about: person, urgent: true}, func() text { return r.confirmComputerText(person) })
 	}
-	for i, s := range attention.Stops {
-		if s.ToReview && s.Namesake {
+	for _, s := range attention.Stops {
+		if s.Namesake {
 			r.addWorded(task{kind: taskReviewStop, about: s.Subject(), urgent: true}, text{
 				title: fmt.Sprintf("%s has signed up with the same name as someone who is stopped", s.Name),
 				detail: "Settle has stopped placements with them too, and has not told them. " +
 					"If they are a different person, resume their placements.",
 			})
-		} else if s.ToReview {
+		} else {
 			r.addWorded(task{kind: taskReviewStop, about: s.Subject()}, text{
 				title: fmt.Sprintf("Placements with %s are stopped", s.Name),
 				detail: fmt.Sprintf("%s stopped them on %s. They stay stopped until a coordinator resumes them.",
 					s.ByName, s.Since.Date().Long()),
 			})
-		}
-		repeats := func(o safety.StopNews) bool { // someone who signs up again can be under 2 stops
-			return o.StillOffered && o.Name == s.Name && slices.Equal(o.Live, s.Live)
-		}
-		if len(attention.OlderComputers) > 0 && s.StillOffered && !slices.ContainsFunc(attention.Stops[:i], repeats) {
-			r.add(task{kind: taskOlderComputers, about: s.Subject()}, func() text { return r.olderComputersText(&s) })
 		}
 	}
 }
@@ -334,27 +323,6 @@ func (r *reader) replaceContactText(role marketplace.NameTeam, detail string) te
 		title:  fmt.Sprintf("%s needs another contact (%s)", r.ArrivalName(role.Arrival), role.Role.Label()),
 		detail: detail,
 		ways:   []marketplace.Way{{Label: "Choose someone", Do: role, Open: true}},
-	}
-}
-
-// findLeaks leaves out a guest while the task to find her another room or volunteer gives the same warning.
-func (r *reader) findLeaks() {
-	for _, leak := range r.rows.Safety.Leaks {
-		guests := slices.DeleteFunc(slices.Clone(leak.Guests), func(guest marketplace.ID) bool {
-			return slices.ContainsFunc(r.rows.Safety.Displaced, func(x safety.Displaced) bool {
-				return x.Warning == leak.Warning && slices.Contains(x.Guests, guest)
-			})
-		})
-		if len(guests) == 0 {
-			continue
-		}
-		r.add(task{kind: taskPlansNotPrivate, about: guests[0]}, func() text {
-			return text{
-				title:  "Someone who is stopped may still see a guest’s new plans",
-				detail: leak.Warning,
-				also:   "This affects " + r.listArrivals(guests) + ".",
-			}
-		})
 	}
 }
 
@@ -382,20 +350,6 @@ func (r *reader) confirmComputerText(person marketplace.ID) text {
 	}
 	if person == r.me.Person {
 		t.title, t.also = "Confirm that the new computer in your name is yours", "If you did not set it up, a coordinator must remove it."
-	}
-	return t
-}
-
-func (r *reader) olderComputersText(s *safety.StopNews) text {
-	t := text{
-		title:  fmt.Sprintf("Some leads may not see that placements with %s are stopped", s.Name),
-		detail: r.rows.Safety.OlderComputersWords(),
-	}
-	for _, room := range s.Live {
-		t.also = "Suspending a room hides it on every computer. The host will see that it has been suspended. " +
-			"If a guest is staying or booked there, move them first."
-		suspend := marketplace.MoveRoom{Room: room, To: marketplace.RoomSuspended, Reason: marketplace.ReasonOther}
-		t.ways = append(t.ways, marketplace.Way{Label: "Suspend " + quoted(r.RoomTitle(room)), Do: suspend})
 	}
 	return t
 }

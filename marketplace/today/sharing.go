@@ -16,6 +16,7 @@ const (
 	taskSendFile      marketplace.TaskKind = "send_transfer_file"
 	taskFolderProblem marketplace.TaskKind = "folder_problem"
 	taskChooseFolder  marketplace.TaskKind = "choose_folder"
+	taskUpgrade       marketplace.TaskKind = "upgrade_computers"
 
 	// TaskPassOnStop names the leads who may not have received a stop that the user made.
 	TaskPassOnStop marketplace.TaskKind = "pass_on_stop"
@@ -38,6 +39,7 @@ func (r *reader) findSharingTasks() {
 	}
 	r.findWhoNeedsFile()
 	r.findMissingNews()
+	r.findCutOff()
 	if s.Unreceived {
 		r.addWorded(task{kind: taskUnreceived}, text{title: delivery.Unreceived, detail: delivery.CheckUploads})
 	}
@@ -46,9 +48,45 @@ func (r *reader) findSharingTasks() {
 		r.addWorded(task{kind: TaskPassOnStop, about: stop.Subject, urgent: true}, text{
 			title: "Tell other leads that placements with " + stop.Name + " are stopped",
 			detail: "Phone " + r.listPeople(stop.Leads) + ". They may not have received the stop, so could still place someone. " +
-				"They will get it " + s.Route.When() + ".",
+				r.whenStopArrives(stop.Leads),
 		})
 	}
+}
+
+func (r *reader) whenStopArrives(leads []marketplace.ID) string {
+	s := &r.rows.Delivery
+	cutOff := slices.DeleteFunc(ownersOf(s.CutOff()), func(id marketplace.ID) bool { return !slices.Contains(leads, id) })
+	const never = " will not get it until they install the latest version of Settle."
+	switch len(cutOff) {
+	case 0:
+		return "They will get it " + s.Route.When() + "."
+	case len(leads):
+		return "They" + never
+	}
+	return r.listPeople(cutOff) + never
+}
+
+func (r *reader) findCutOff() {
+	cutOff := r.rows.Delivery.CutOff()
+	if len(cutOff) == 0 || !r.me.Roles.Has(marketplace.RoleRegistrar) {
+		return
+	}
+	r.add(task{kind: taskUpgrade}, func() text {
+		return text{
+			title:  delivery.NeedUpgrading(len(cutOff)),
+			detail: "This affects " + r.listPeople(ownersOf(cutOff)) + ". " + delivery.UntilUpgraded,
+			also:   "If a computer is no longer used, remove it on the People page.",
+		}
+	})
+}
+
+func ownersOf(computers []delivery.Computer) (people []marketplace.ID) {
+	for _, c := range computers {
+		if !slices.Contains(people, c.Person) {
+			people = append(people, c.Person)
+		}
+	}
+	return people
 }
 
 func (r *reader) findMissingNews() {
@@ -103,18 +141,13 @@ func (r *reader) findUnheardCancellations() {
 
 func (r *reader) findWhoNeedsFile() {
 	s := &r.rows.Delivery
-	var people []marketplace.ID
-	for _, c := range s.Others {
-		if s.NeedsFile(c) && !slices.Contains(people, c.Person) {
-			people = append(people, c.Person)
-		}
-	}
+	people := ownersOf(slices.DeleteFunc(slices.Clone(s.Others), func(c delivery.Computer) bool { return !s.NeedsFile(c) }))
 	if len(people) == 0 {
 		return
 	}
 	instead := "To share automatically, enter their computer’s address on the Sharing page, or use a shared folder."
 	if s.Folder != "" {
-		instead = "Or ask them to choose the shared folder on their Sharing page. They may need to update Settle first."
+		instead = "Or ask them to choose the shared folder on their Sharing page."
 	}
 	r.add(task{kind: taskSendFile}, func() text {
 		return text{

@@ -51,11 +51,10 @@ func TestAGuestWhoseHostIsStopped(t *testing.T) {
 			plan(h, taskrows.Rehousing{Confirmed: otherID})
 			x.Booking.ArrivedOn = friday
 		}, "Record the move once they have left"},
-		{"an older computer could show the new room", func(h *home) {
+		{"a lead may not have the stop", func(h *home) {
 			plan(h, taskrows.Rehousing{Confirmed: otherID})
-			x.Warning = "Sam may have an older version."
-			h.Safety.Leaks = []safety.Leak{{Guests: x.Guests, Warning: x.Warning}}
-		}, "is moving … Sam may have an older version. … never may still see"},
+			x.Warning = "Sam may not have the stop."
+		}, "is moving … Sam may not have the stop."},
 		{"housed elsewhere", func(h *home) {
 			h.Unhoused, x.Booking.ArrivedOn = map[m.ID][]m.Range{h.ada: nil}, friday
 		}, "do not need another room … [Record departure]"},
@@ -68,25 +67,17 @@ func TestAGuestWhoseHostIsStopped(t *testing.T) {
 }
 
 func TestStopsAndApprovalsToLookAt(t *testing.T) {
-	checkHome(t, func(h *home) {
-		h.Safety.Stops = []safety.StopNews{{Stop: safety.Stop{Name: "Sam"}, Live: []m.ID{someID}}}
-	}, homeCases{
-		{"an old stop", asIs, nothing},
-		{"a new stop", func(h *home) { h.Safety.Stops[0].ToReview = true }, "Placements with Sam are stopped"},
-		{"a namesake", func(h *home) { h.Safety.Stops[0].ToReview, h.Safety.Stops[0].Namesake = true, true }, "the same name"},
-		{"older computers", func(h *home) {
-			h.Safety.Stops[0].StillOffered, h.Safety.OlderComputers = true, []string{"Nia"}
-		}, "reached Nia … [Suspend “Attic”]"},
+	checkHome(t, asIs, homeCases{
+		{"no stop to review", asIs, nothing},
+		{"a new stop", func(h *home) { h.Safety.Stops = []safety.Stop{{Name: "Sam"}} }, "Placements with Sam are stopped"},
+		{"a namesake", func(h *home) { h.Safety.Stops = []safety.Stop{{Name: "Sam", Namesake: true}} }, "the same name"},
 		{"a stopped contact", func(h *home) {
 			h.Safety.Vacancies = []m.NameTeam{{Arrival: h.ada}}
 		}, "will not see changes"},
 		{"a stopped contact who may see changes", func(h *home) {
 			h.Safety.Vacancies = []m.NameTeam{{Arrival: h.ada}}
-			h.Safety.Leaks = []safety.Leak{{Guests: []m.ID{h.ada}, Warning: "Sam may have an older version."}}
-		}, "Sam may have an older version. … never will not see changes"},
-		{"an older computer, after the guest has moved", func(h *home) {
-			h.Safety.Leaks = []safety.Leak{{Guests: []m.ID{h.ada, otherID}, Warning: "Sam may have an older version."}}
-		}, "may still see … Sam may have an older version. … This affects Ada and Bea."},
+			h.Safety.Unheard = map[m.ID]string{h.ada: "Sam may not have the stop."}
+		}, "Sam may not have the stop. … never will not see changes"},
 		{"stops not received", func(h *home) { h.Safety.Awaited = true }, safety.StopsAwaited},
 		{"a colleague's new computer", func(h *home) { h.Safety.Unconfirmed = []m.ID{h.maya.Person} }, "Phone Maya"},
 		{"one's own new computer", func(h *home) { h.Safety.Unconfirmed = []m.ID{h.ruth.Person} }, "in your name is yours"},

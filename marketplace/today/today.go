@@ -129,7 +129,7 @@ var finders = []func(*reader){
 	(*reader).findComputerTasks, (*reader).findMemberTasks, (*reader).findAreaTasks, (*reader).findPledgeTasks,
 	(*reader).findIncidentTasks, (*reader).findDisplacedGuests, (*reader).findStopTasks, (*reader).findApprovalTasks,
 	(*reader).findUnhappyAnswers, (*reader).findOutingNews, (*reader).findHostsNews,
-	(*reader).findOlderVersions, (*reader).findWaitingMatches, (*reader).findReminders,
+	(*reader).findWaitingMatches, (*reader).findReminders,
 	(*reader).findHandoverTasks, (*reader).findAccessTasks, (*reader).findRentChanges, (*reader).findBackupTasks,
 	(*reader).findHostsInTeams,
 	(*reader).findOwnGuests, (*reader).findUncountedNights,

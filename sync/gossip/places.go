@@ -8,11 +8,10 @@ import (
 	"settle.example/settle/sync/replica"
 )
 
-// busySignal tells a peer that there is no place for it now. No frame has this length, so older versions take it for
-// the end of the link and call again.
+// busySignal tells a peer that there is no place for it now. No frame has this length.
 var busySignal = []byte{0xff, 0xff, 0xff, 0xff}
 
-// The times of taking turns, as multiples of Pace.RetryCap, which is how often a waiting machine of any version calls.
+// The times of taking turns, as multiples of Pace.RetryCap, which is how often a waiting machine calls.
 const (
 	turnLasts   = 2  // a link that has caught up may be ended after this
 	longestTurn = 40 // and one that has not, after this

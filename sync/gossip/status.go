@@ -110,7 +110,7 @@ func (n *Node) notice(e replica.Notice, k *link) {
 	case replica.PeerRefused:
 		attrs = append(attrs, slog.String("reason", e.Reason.String()))
 		level = slog.LevelWarn
-	case replica.PeerForeign:
+	case replica.PeerForeign, replica.PeerOutdated:
 		level = slog.LevelWarn
 	case replica.RunRefused:
 		n.counters.runsRefused.Add(1)

@@ -61,7 +61,7 @@ func FormatInvitation(i Invitation) ([]byte, error) {
 
 const invitationPreface = `SETTLE INVITATION FILE
 
-This invites %s to take part in the Settle system "%s".
+This invites %s to join the Settle system "%s".
 %s
 Only give this file to that person. Anyone who has it can join in their name.
 

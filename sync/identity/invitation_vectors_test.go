@@ -22,7 +22,7 @@ type invitationVectors struct {
 
 const invitationIntroduction = `SETTLE INVITATION FILE
 
-This invites Ada Invented to take part in the Settle system "Invented system".
+This invites Ada Invented to join the Settle system "Invented system".
 It can be used once, until 17:00 on 7 December 2026.
 This is a practice system. Nothing in it is real.
 

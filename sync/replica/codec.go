@@ -7,9 +7,8 @@ import (
 	"settle.example/settle/sync/oplog"
 )
 
-// version is the protocol's version. A peer that speaks a later one speaks this
-// one too, until a version says otherwise.
-const version = 2
+// version is the protocol's version. A peer with a lower one is refused. One with a higher one decides for itself.
+const version = 3
 
 // kind is a frame's type.
 type kind byte

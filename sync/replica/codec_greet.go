@@ -13,17 +13,14 @@ type hello struct {
 	version byte
 	system  oplog.Hash
 	digest  Digest
-	at      time.Time // by the sender's clock; zero in version 1
+	at      time.Time // by the sender's clock
 }
 
 func (h hello) frame() []byte {
 	b := append(newFrame(kindHello, 73), h.version)
 	b = append(b, h.system[:]...)
 	b = append(b, h.digest[:]...)
-	if h.version > 1 {
-		b = appendTime(b, h.at)
-	}
-	return endFrame(b)
+	return endFrame(appendTime(b, h.at))
 }
 
 // maxTime bounds a time, in seconds since 1970, so that the difference of two fits a time.Duration.
@@ -42,19 +39,16 @@ func (p *parser) time() time.Time {
 	return time.Unix(int64(seconds), 0)
 }
 
-// parseHello lets a later version add to the end.
+// parseHello lets a later version add to the end. Of an earlier one it only reads enough to refuse it.
 func parseHello(b []byte) (h hello, err error) {
 	p := parser{b: b}
 	h.version = p.u8()
 	p.fill(h.system[:])
 	p.fill(h.digest[:])
-	if p.err == nil && h.version < 1 {
-		p.fail("no version of the protocol")
-	}
-	if h.version > 1 {
+	if h.version >= version {
 		h.at = p.time()
 	}
-	if h.version > version {
+	if h.version != version {
 		return h, p.err
 	}
 	return h, p.done()

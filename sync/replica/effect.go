@@ -86,12 +86,15 @@ const (
 	PeerClock
 	// PeerLeft: a link has ended whose peer had confirmed the local log up to Seq.
 	PeerLeft
+	// PeerOutdated: a member, or a peer that was dialled, has an earlier protocol and was refused.
+	PeerOutdated
 )
 
 // String returns words for logs.
 func (k NoticeKind) String() string {
 	return name(k, "nothing", "peer in step", "refused by peer", "peer of another system", "entries refused", "log forked",
-		"own log ahead elsewhere", "log lacking", "disk failed", "own log gave way", "photo held", "clocks compared", "peer left")
+		"own log ahead elsewhere", "log lacking", "disk failed", "own log gave way", "photo held", "clocks compared", "peer left",
+		"peer of an earlier version")
 }
 
 func (Send) effect()   {}

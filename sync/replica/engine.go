@@ -250,7 +250,7 @@ func (e *Engine) close(l *link, r Reason) {
 // refuse sends the reason and closes the link. It does not wait for the outstanding frame, or the reason would be lost.
 func (e *Engine) refuse(l *link, r Reason) {
 	frame := refusedFrame(r)
-	if r == NotAMember && l.sawProof && l.hello != nil && !l.hello.at.IsZero() {
+	if r == NotAMember && l.sawProof && l.hello != nil {
 		frame = endFrame(appendTime(frame, e.clock())) // a wrong clock may have invalidated its proof
 	}
 	e.emit(Send{Link: l.id, Frame: frame})
@@ -261,6 +261,14 @@ func (e *Engine) refuse(l *link, r Reason) {
 func (e *Engine) refuseForeign(l *link) {
 	e.emit(Notice{Kind: PeerForeign, Link: l.id, Peer: l.peer})
 	e.refuse(l, OtherSystem)
+}
+
+// refuseOutdated refuses a peer with an earlier protocol. Anyone can call, so the driver does not hear of a stranger who did.
+func (e *Engine) refuseOutdated(l *link) {
+	if l.standing == Member || l.dialled {
+		e.emit(Notice{Kind: PeerOutdated, Link: l.id, Peer: l.peer})
+	}
+	e.refuse(l, OtherProtocol)
 }
 
 // earlier returns the earlier of two times. A zero time is ignored.

@@ -100,7 +100,7 @@ func TestSentIsNotStored(t *testing.T) {
 			d.receive(replica.HeadsFrame(false, replica.Held{Device: local.Device, Seq: 2, Hash: hash(1)}))
 		}, 2},
 		{"all is stored", func(d *desk) { d.receive(replica.HeadsFrame(false, local)) }, 3},
-		{"an older one shows its digest", func(d *desk) { d.receive(replica.CheckFrame(false, d.e.Digest())) }, 3},
+		{"it shows its digest", func(d *desk) { d.receive(replica.CheckFrame(false, d.e.Digest())) }, 3},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			d := newDesk(t, local).met(replica.Digest{1})

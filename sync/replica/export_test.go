@@ -9,10 +9,18 @@ import (
 // Frames for tests that pretend to be a peer.
 var (
 	HelloFrame = func(system oplog.Hash, d Digest) []byte {
-		return hello{version: 1, system: system, digest: d}.frame()
+		return hello{version: version, system: system, digest: d}.frame()
 	}
 	TimedHello = func(system oplog.Hash, at time.Time) []byte {
 		return hello{version: version, system: system, at: at}.frame()
+	}
+	// HelloOf greets with another version. The first had no time.
+	HelloOf = func(version byte, system oplog.Hash) []byte {
+		frame := hello{version: version, system: system}.frame()
+		if version == 1 {
+			return endFrame(frame[:len(frame)-8])
+		}
+		return frame
 	}
 	TimedRefusal = func(at time.Time) []byte { return endFrame(appendTime(refusedFrame(NotAMember), at)) }
 	WhoFrame     = whoFrame

@@ -79,6 +79,10 @@ func (e *Engine) onHello(l *link, b []byte) Reason {
 		e.refuseForeign(l)
 		return NoReason
 	}
+	if h.version < version {
+		e.refuseOutdated(l)
+		return NoReason
+	}
 	l.hello = &h
 	e.finishHandshake(l)
 	return NoReason

@@ -236,6 +236,36 @@ func TestWhoRefusesAnotherSystemTells(t *testing.T) {
 	}
 }
 
+func TestAnEarlierVersionIsRefusedAndGetsNothing(t *testing.T) {
+	for name, c := range map[string]struct {
+		version  byte
+		standing replica.Standing
+		dialled  bool
+		noticed  bool
+	}{
+		"a member":                 {2, replica.Member, false, true},
+		"a member with the first":  {1, replica.Member, false, true},
+		"a stranger who is called": {2, replica.Unknown, true, true},
+		"a stranger who calls":     {2, replica.Unknown, false, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			d := newDesk(t).step(replica.Opened{Link: theLink, Peer: peer, Standing: c.standing, Dialled: c.dialled})
+			d.receive(replica.HelloOf(c.version, replicatest.System))
+			d.wantSent("refused")
+			if s, _ := find[replica.Send](d.out); !bytes.Equal(s.Frame, []byte{0, 0, 0, 2, 4, 4}) {
+				t.Errorf("earlier releases do not take %v for another protocol", s.Frame)
+			}
+			if n, _ := find[replica.Notice](d.out); (n.Kind == replica.PeerOutdated) != c.noticed || d.closed() != replica.OtherProtocol {
+				t.Errorf("the driver is told %v", d.out)
+			}
+		})
+	}
+}
+
+func TestALaterVersionIsAccepted(t *testing.T) {
+	newDesk(t).open(replica.Member).receive(replica.HelloOf(4, replicatest.System)).wantSent("cuts", "heads")
+}
+
 func TestAStrangerBecomesAMember(t *testing.T) {
 	d := newDesk(t).open(replica.Unknown)
 	d.receive(replica.HelloFrame(replicatest.System, replica.Digest{1}))

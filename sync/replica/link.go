@@ -105,18 +105,7 @@ func (l *link) isSource() bool { return l.established && (l.standing == Member |
 
 // level reports whether the peer's heads equal ours, counting entries in flight.
 func (l *link) level() bool {
-	return l.member() && l.view.whole && !l.differs() && len(l.asked.spans) == 0
-}
-
-// differs reports whether either end has entries for the other. An older peer takes none of a log that it has cut because
-// of a false start.
-func (l *link) differs() bool {
-	for d := range l.view.differ {
-		if at, cut := l.view.cuts[d]; !cut || at > 0 {
-			return true
-		}
-	}
-	return false
+	return l.member() && l.view.whole && len(l.view.differ) == 0 && len(l.asked.spans) == 0
 }
 
 // confirmed reports whether the peer has acknowledged all our heads.

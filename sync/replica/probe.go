@@ -22,8 +22,8 @@ type Unshared struct{ Photos []Photo }
 
 func (Unshared) event() {}
 
-// probing asks a peer for the last byte of each unshared photo, round after round. A peer of any version answers with it
-// only where it has stored the photo.
+// probing asks a peer for the last byte of each unshared photo, round after round. The peer only answers with it if it
+// has stored the photo.
 type probing struct {
 	todo  []Photo // the rest of this round
 	asked *Photo
@@ -54,8 +54,6 @@ func (e *Engine) probe(l *link) {
 			return
 		}
 		p.todo = slices.DeleteFunc(slices.Clone(e.unshared), func(p Photo) bool { return !l.shouldHold(p) })
-		// An older peer caches its last answer. Asking for a photo that does not exist evicts it.
-		p.todo = append(p.todo, Photo{Size: 1})
 	}
 	p.asked, p.todo = &p.todo[0], p.todo[1:]
 	l.blobAsked = &p.asked.ID

@@ -1,6 +1,7 @@
 package folder
 
 import (
+	"context"
 	"io/fs"
 	"path/filepath"
 )
@@ -85,6 +86,25 @@ func (c *Copy) remove(path string) error {
 func (f *Folder) On(c *Copy) *Folder {
 	f.disk = c
 	return f
+}
+
+// AsEarlier makes the folder read and write only version 1, as 0.12.0 does.
+func (f *Folder) AsEarlier() { f.transfer = version1{f.transfer} }
+
+type version1 struct{ Transfer }
+
+func (t version1) Header(ctx context.Context) (Header, error) {
+	h, err := t.Transfer.Header(ctx)
+	h.Version = 1
+	return h, err
+}
+
+func (t version1) ReadHeader(file []byte) (Header, error) {
+	h, err := t.Transfer.ReadHeader(file)
+	if h.Version > 1 {
+		return Header{}, ErrNewer
+	}
+	return h, err
 }
 
 // Describe returns the header and purpose of a decrypted file.

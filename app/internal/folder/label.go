@@ -19,6 +19,7 @@ import (
 
 // Header is the start of a transfer file. It has the fields of replication.Contents.
 type Header struct {
+	Version int
 	System  oplog.Hash
 	From    oplog.DeviceID
 	Made    time.Time
@@ -85,7 +86,7 @@ const (
 
 var errUnsigned = errors.New("the file was not signed by the computer that it names")
 
-// sign completes a transfer file that has no end item yet. To earlier versions, the label is a photo that no room shows.
+// sign completes a transfer file that has no end item yet. To an import, the label is a photo that no room shows.
 func sign(body []byte, l label, key crypto.Signer) ([]byte, error) {
 	text, err := json.Marshal(l)
 	if err != nil {

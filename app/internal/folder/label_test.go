@@ -47,7 +47,7 @@ func FuzzMemory(f *testing.F) {
 		dir := t.TempDir()
 		expect.NoError(t, os.WriteFile(filepath.Join(dir, memoryName), text, 0o600))
 		m := new(savedMemory).load(dir, "d")
-		m.follow(map[string]stamp{listed: {}}, oplog.Hash{}, time.Time{})
+		m.follow(map[string]stamp{listed: {}}, &Header{}, time.Time{})
 		for _, file := range m.newestFirst() {
 			expect.Equal(t, file.Name, listed)
 		}

@@ -44,6 +44,7 @@ type file struct {
 	Mine     bool       `json:",omitzero"` // it has the key that this computer had when it appeared
 	Imported bool       `json:",omitzero"`
 	Noted    bool       `json:",omitzero"` // as a receipt
+	Reported bool       `json:",omitzero"` // its version has been given to the store
 	Used     bool       `json:",omitzero"` // its writer's invitation had been used already
 	TriedAt  oplog.Hash `json:",omitzero"` // see standing.progress
 	Replaced time.Time  `json:",omitzero"` // since when this computer's file has not been needed
@@ -51,6 +52,7 @@ type file struct {
 
 type memory struct {
 	Dir      string
+	Version  int // the latest format that could be read when the files were opened
 	Files    map[string]*file
 	Serial   uint64
 	NewsAt   time.Time                 `json:",omitzero"` // since when something has been waiting for our receipt
@@ -113,12 +115,15 @@ func (s *savedMemory) save(dataDir string, m *memory) error {
 	return rename.Retry(path+".new", path)
 }
 
-// follow brings the memory into line with a listing. Files with other names are never opened or deleted.
-func (m *memory) follow(listed map[string]stamp, system oplog.Hash, now time.Time) {
+// follow brings the memory into line with a listing. Files with other names are never opened or deleted. After an upgrade
+// every file is opened again, since some may have been too new.
+func (m *memory) follow(listed map[string]stamp, here *Header, now time.Time) {
+	upgraded := m.Version != here.Version
+	m.Version = here.Version
 	for name, f := range m.Files {
 		if at, there := listed[name]; !there {
 			delete(m.Files, name)
-		} else if at != f.Stamp {
+		} else if at != f.Stamp || upgraded {
 			*f = file{Name: name, Stamp: at, Seen: f.Seen, Mine: f.Mine, Replaced: f.Replaced}
 		}
 		if f.Seen.After(now) { // the clock has been put back
@@ -126,7 +131,7 @@ func (m *memory) follow(listed map[string]stamp, system oplog.Hash, now time.Tim
 		}
 	}
 	for name, at := range listed {
-		if m.Files[name] == nil && belongsTo(system, name) {
+		if m.Files[name] == nil && belongsTo(here.System, name) {
 			m.Files[name] = &file{Name: name, Stamp: at, Seen: now}
 		}
 	}

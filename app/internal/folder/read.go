@@ -40,7 +40,7 @@ func (p *pass) read() error {
 		return err
 	}
 	_, p.recoveryFile = listed[sqlite.RecoveryName]
-	p.follow(listed, p.here.System, p.at)
+	p.follow(listed, &p.here.Header, p.at)
 	files := p.newestFirst()
 	for range maxRounds {
 		before := p.here.progress
@@ -50,6 +50,9 @@ func (p *pass) read() error {
 		if p.here.progress == before {
 			break
 		}
+	}
+	if err := p.reportVersions(); err != nil {
+		return err
 	}
 	heard, err := p.noteReceipts()
 	if err != nil {
@@ -61,6 +64,20 @@ func (p *pass) read() error {
 		err = p.store.CaughtUp(p.ctx) // a computer that joined again takes back its calendars
 	}
 	return errors.Join(err, p.refresh())
+}
+
+// reportVersions reports each file once, because it may stay in the folder long after its writer has been upgraded.
+func (p *pass) reportVersions() error {
+	for _, f := range p.readerFiles() {
+		if f.Reported {
+			continue
+		}
+		if err := p.store.NoteVersion(p.ctx, f.Header.Version < p.here.Version, f.Header.Made, f.Header.From); err != nil {
+			return err
+		}
+		f.Reported = true
+	}
+	return nil
 }
 
 // noteReceipts waits until this computer holds all that a header does. Until then it must not seem to have the news, since

@@ -120,7 +120,8 @@ func (p *pass) isDue(next plan, readers int) (bool, error) {
 	return next.outdates(&p.here, own), err
 }
 
-// writeNotices answers each computer that a connection would refuse. A notice has no heads or entries.
+// writeNotices answers each computer that a connection would refuse. A notice has no heads or entries, so it is
+// in its reader's format: a removed computer must lock, whatever its version.
 func (p *pass) writeNotices(needed map[slot]bool) error {
 	current := p.current()
 	for at, f := range current {
@@ -143,7 +144,7 @@ func (p *pass) writeNotices(needed map[slot]bool) error {
 		if _, unusable := encrypt(nil, to); unusable != nil {
 			continue
 		}
-		h := Header{System: p.here.System, From: p.here.From}
+		h := Header{Version: f.Header.Version, System: p.here.System, From: p.here.From}
 		if err := p.publish(h, label{Purpose: notice.purpose, For: notice.reader}, nil, to...); err != nil {
 			return err
 		}

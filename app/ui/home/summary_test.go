@@ -155,7 +155,7 @@ func TestAnIncidentIsAboveEverythingElse(t *testing.T) {
 func TestSafetyTasksOpenTheirTabs(t *testing.T) {
 	for kind, want := range map[marketplace.TaskKind]string{
 		"renew_approval": "people?show=expiring&view=approvals", "approve": "people?show=waiting&view=approvals",
-		"review_stop": "people?view=stops", "older_computers": "people?view=stops",
+		"review_stop": "people?view=stops",
 	} {
 		desk := uitest.New(t)
 		summary := today.Summary{First: []marketplace.Task{{Kind: kind, About: marketplace.ID{7}, Title: "A task"}}}

@@ -196,7 +196,7 @@ func accessLogHelp() []ui.HelpSection {
 		{Heading: "What is listed", Body: "The log lists invitations, computers, roles, guardians, approvals and erasures. " +
 			"It also lists each time someone saved personal details to a file. Select a row to read it in full."},
 		{Heading: "What is not listed", Body: "The log never shows concerns, incidents or stopped placements, and never names an " +
-			"arrival. It does not record who has looked at a page. Older versions of Settle do not record the files that they save."},
+			"arrival. It does not record who has looked at a page."},
 		{Heading: "Who can see it", Body: "Coordinators and registrars can see the log. Nobody can change or delete an event. " +
 			"Events from another computer appear once that computer has shared its changes."},
 	}

@@ -34,7 +34,6 @@ type safetyData struct {
 	attention   safety.Attention
 	displaced   []safety.Displaced
 	resumptions []safety.Resumption
-	roomTitles  map[marketplace.ID]string // of the rooms that older computers still offer
 }
 
 func isSafetyView(view string) bool {
@@ -53,14 +52,7 @@ func (s *screen) loadSafety() {
 		return
 	}
 	ui.Load(s.desk.Work(), &s.latestSafety, func(ctx context.Context) (safetyData, error) {
-		got, err := safety.Read(ctx, s.source, readSafety, view)
-		for _, news := range got.attention.Stops {
-			for _, id := range news.Live {
-				room, roomErr := s.source.RoomDetail(ctx, id)
-				got.roomTitles[id], err = room.Title, errors.Join(err, roomErr)
-			}
-		}
-		return got, err
+		return safety.Read(ctx, s.source, readSafety, view)
 	}, func(got safetyData, err error) {
 		switch {
 		case view != s.view:
@@ -76,7 +68,7 @@ func (s *screen) loadSafety() {
 }
 
 func readSafety(v marketplace.View, view string) (safetyData, error) {
-	got := safetyData{view: view, roomTitles: map[marketplace.ID]string{}}
+	got := safetyData{view: view}
 	var errs [5]error
 	got.stops, errs[0] = safety.Stops(v)
 	if view == viewApprovals || view == viewPeople {
@@ -151,9 +143,6 @@ func safetyHelp(view string) []ui.HelpSection {
 				"the person, because a guest may still be in their home. The coordinator decides when to speak to them."},
 			{Heading: "Resuming placements", Body: "Only a coordinator can resume placements, and they must add a note. " +
 				"Closing an incident does not resume them."},
-			{Heading: "Older computers", Body: "An older version of Settle does not show that placements have been " +
-				"stopped. Coordinators are " +
-				"told whose computer needs updating. Suspending a room hides it on every computer, but the host will see this."},
 		}
 	}
 	return []ui.HelpSection{

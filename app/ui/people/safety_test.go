@@ -334,19 +334,6 @@ func TestALeadStopsPlacementsAndACoordinatorResumesThem(t *testing.T) {
 	uitest.Lacks(t, w.at(t, w.lead, tabNamed("stops")).Page(), "neighbour")
 }
 
-func TestACoordinatorCanSuspendRoomsThatOlderComputersStillOffer(t *testing.T) {
-	w := newScheme(t)
-	w.Join("Olga Older", "RTP", marketplace.RoleLead) // her computer has never said that it can see stops
-	w.incident(safety.KindSafety)
-	d := w.at(t, w.Founder, tabNamed("stops"))
-	uitest.Wants(t, d.Page(), "Some leads may not see that placements are stopped", "Olga Older")
-	d.SayYes = true
-	uitest.Press(t, d, "Suspend “Quiet room”")
-	expect.Len(t, d.Asked, 1)
-	expect.Equal(t, w.Room(w.room).State, marketplace.RoomSuspended)
-	uitest.Lacks(t, d.Page(), "Suspend “")
-}
-
 func TestAHostLeavesAnIncidentForHome(t *testing.T) {
 	w := newScheme(t)
 	d := w.at(t, w.otherHost, w.incident(safety.KindMoney))

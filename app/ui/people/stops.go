@@ -33,11 +33,6 @@ func (s *screen) stopsBody(text string) fyne.CanvasObject {
 	if got.attention.Awaited {
 		body.Add(xwidget.NewBanner(xwidget.BannerWarning, "This list may be incomplete", safety.StopsAwaited))
 	}
-	if len(got.attention.OlderComputers) > 0 {
-		body.Add(xwidget.NewBanner(xwidget.BannerWarning, "Some leads may not see that placements are stopped", got.attention.OlderComputersWords()+
-			" Suspending a room hides it on every computer. The host will see that it has been suspended. "+
-			"If a guest is staying or booked there, move them first."))
-	}
 	var rows, resumed []fyne.CanvasObject
 	for _, stop := range got.stops {
 		if matches(text, stop.Name, stop.ByName) {
@@ -89,14 +84,6 @@ func (s *screen) stopRow(stop *safety.Stop) fyne.CanvasObject {
 	for _, x := range s.safety.attention.Invited {
 		if x.Remove.Do == (safety.RemoveComputers{Subject: subject}) {
 			ways = append(ways, x.Remove)
-		}
-	}
-	for _, news := range s.safety.attention.Stops {
-		for _, room := range news.Live {
-			if news.Subject() == subject {
-				c := marketplace.MoveRoom{Room: room, To: marketplace.RoomSuspended, Reason: marketplace.ReasonOther}
-				ways = append(ways, marketplace.Way{Label: "Suspend “" + s.safety.roomTitles[room] + "”", Do: c})
-			}
 		}
 	}
 	if len(ways) > 0 {

@@ -77,6 +77,7 @@ type Machine struct {
 	ByFile bool           // changes reach it through a folder or by hand
 	Route  delivery.Route // by which it was last heard, if ever
 	HasAll bool           // of the user's changes
+	CutOff bool           // it has an earlier version, so gets no changes
 }
 
 // Trouble is what keeps this computer from sharing.

@@ -43,11 +43,13 @@ func boolInt(b bool) int {
 	return 0
 }
 
-// rank puts those first that are connected, and those last that were removed.
+// rank puts first those that are cut off, then those that are connected, and last those that were removed.
 func rank(m Machine) int {
 	switch {
 	case m.Removed:
 		return 3
+	case m.CutOff:
+		return -1
 	case m.Linked && !m.InStep:
 		return 0
 	case m.Linked:
@@ -73,6 +75,10 @@ func (s *screen) list(all []Machine) fyne.CanvasObject {
 	if more := len(all) - maxMachines; more > 0 {
 		rows = append(rows, xwidget.Pad(look.Space8, xwidget.NewText(xwidget.Muted, "And "+xwidget.FormatCount(more)+" more (not connected).")))
 	}
+	if cutOff := slices.DeleteFunc(slices.Clone(all), func(m Machine) bool { return !m.CutOff }); len(cutOff) > 0 {
+		warning := xwidget.NewBanner(xwidget.BannerWarning, delivery.NeedUpgrading(len(cutOff)), delivery.UntilUpgraded)
+		return xwidget.VBox(look.Space8, warning, xwidget.Ruled(rows...))
+	}
 	return xwidget.Ruled(rows...)
 }
 
@@ -80,6 +86,8 @@ func (s *screen) row(m Machine) fyne.CanvasObject {
 	state, note, tone := m.words(s.now())
 	icon, color := look.IconOffline, look.ColorSecondary
 	switch {
+	case m.CutOff:
+		icon = look.IconWarning
 	case m.Linked && m.InStep, m.HasAll:
 		icon, color = look.IconSynced, look.ColorLink
 	case m.Linked:
@@ -115,7 +123,9 @@ func (m Machine) about() string {
 	if m.AlwaysOn {
 		said = append(said, "always-on computer")
 	}
-	if m.ByFile {
+	if m.CutOff {
+		said = append(said, "earlier version of Settle")
+	} else if m.ByFile {
 		said = append(said, cmp.Or(m.Route.Label(), "no reply yet"))
 	}
 	if m.Address != "" {
@@ -135,6 +145,8 @@ func (m Machine) words(now time.Time) (state, note string, tone look.Tone) {
 	switch {
 	case m.Removed:
 		return "Removed", "no longer a member", look.Danger
+	case m.CutOff:
+		return "Needs upgrading", "gets no changes", look.Warning
 	case m.ByFile && m.HasAll:
 		return "Has your changes", note, look.Success
 	case m.ByFile && m.Route == delivery.Hand:

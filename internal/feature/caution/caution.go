@@ -10,7 +10,6 @@ import (
 	"errors"
 	"slices"
 
-	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/feature/giveaway"
 	"settle.example/settle/internal/feature/namedhelp"
 	"settle.example/settle/internal/feature/rentpaid"
@@ -18,7 +17,6 @@ import (
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/membermerge"
 	"settle.example/settle/marketplace/payment"
-	"settle.example/settle/marketplace/rents"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -52,10 +50,6 @@ func ruleFor(command marketplace.Command) rule {
 		return func(c *checker, _ []marketplace.Draft) error { return c.removingWishes(command) }
 	case marketplace.CallHosts:
 		return func(c *checker, _ []marketplace.Draft) error { return c.callingHosts(command) }
-	case diary.Add:
-		return func(c *checker, _ []marketplace.Draft) error { return c.assigning(command.Owner) }
-	case diary.HandOver:
-		return func(c *checker, _ []marketplace.Draft) error { return c.assigning(command.Owner) }
 	case marketplace.NameTeam:
 		if command.Role == marketplace.TeamLead {
 			return func(c *checker, _ []marketplace.Draft) error { return c.handingOver(command) }
@@ -81,12 +75,8 @@ func ruleFor(command marketplace.Command) rule {
 		return func(c *checker, _ []marketplace.Draft) error { return c.takingOn(command.Guest, command.Kind) }
 	case marketplace.AnswerChange:
 		return func(c *checker, _ []marketplace.Draft) error { return c.answering(command) }
-	case marketplace.TakeKeeper, marketplace.TakeOffer, marketplace.RenameMember, marketplace.ChangeRoom:
-		return (*checker).olderVersions
 	case marketplace.ListRoom:
-		return func(c *checker, drafts []marketplace.Draft) error {
-			return errors.Join(c.listingAgain(command, drafts), c.olderVersions(drafts))
-		}
+		return func(c *checker, drafts []marketplace.Draft) error { return c.listingAgain(command, drafts) }
 	case NewListing:
 		return ruleFor(command.Listing())
 	case giveaway.Remove:
@@ -104,12 +94,9 @@ func ruleFor(command marketplace.Command) rule {
 	case membermerge.Merge:
 		return func(c *checker, _ []marketplace.Draft) error { return c.mergingHosts(command) }
 	case rentpaid.Marking:
-		return func(c *checker, drafts []marketplace.Draft) error { return c.markingPaid(command, drafts) }
-	case rents.CapHomesOnly:
-		return (*checker).cappingHomesOnly
-	case *rents.Proposal:
-		if command.Cap.HomesOnly {
-			return (*checker).cappingHomesOnly
+		return func(c *checker, _ []marketplace.Draft) error {
+			c.add(Read, command.Surprises()...)
+			return nil
 		}
 	}
 	return nil

@@ -3,7 +3,6 @@ package caution
 import (
 	"errors"
 
-	"settle.example/settle/internal/feature/older"
 	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace"
 )
@@ -19,16 +18,6 @@ func (c *checker) correcting(command marketplace.CorrectBooking, drafts []market
 	b, _, err := command.Preview(c.View)
 	if err != nil {
 		return err
-	}
-	_, leads := r.Sides(c.System(), was, c.Actor(), c.today())
-	newRent, _ := drafted[*marketplace.BookingRepriced](drafts)
-	if reinstated := b.ID != was.ID; leads && b.Corrected.Repriced && (reinstated || newRent != nil) {
-		// A host's computer only gives its version once it has the correction, so Home names them later.
-		warning, err := older.Before(c.View, older.CorrectedRent)
-		if err != nil {
-			return err
-		}
-		c.add(Read, warning.String())
 	}
 	if command.Mistake && len(was.Guests()) > 1 {
 		c.add(Read, "This removes the stay for everyone who shares it. To take off only one person, remove that guest instead.")

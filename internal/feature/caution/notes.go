@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/diary"
-	"settle.example/settle/internal/feature/older"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )
@@ -45,17 +44,4 @@ func (l List) Warnings() List {
 func (c *checker) callingHosts(call marketplace.CallHosts) error {
 	request := marketplace.BookingFacts{People: call.Arrivals, Dates: call.Nights}
 	return errors.Join(c.keptTerms(&request, marketplace.ID{}), c.warnAbout(call.Arrivals, call.Rooms...))
-}
-
-// assigning warns before a reminder is given to a colleague who may not see it.
-func (c *checker) assigning(owner marketplace.ID) error {
-	if owner.IsZero() || owner == c.Actor().Person {
-		return nil
-	}
-	warning, err := older.For(c.View, older.Notes, owner)
-	if warning.Title != "" { // a colleague who has just joined has not announced their version
-		c.add(Read, "Settle cannot tell yet whether your colleague’s computer shows reminders. They may have just joined, or need to update Settle. "+
-			"For now, this reminder will also appear on your Home page when it is due.")
-	}
-	return err
 }

@@ -85,3 +85,24 @@ func TestReinstatingForTheHostCountsAsConfirming(t *testing.T) {
 	expect.Equal(t, NeedsWarning(marketplace.RequestBooking{}), true)
 	expect.Equal(t, NeedsWarning(marketplace.CallHosts{}), true)
 }
+
+func TestNewsIsMissingForSomeoneWhoseComputersAreAllCutOff(t *testing.T) {
+	found := friday
+	s := Standing{Networked: true, Since: 1}
+	cutOff := Computer{CutOff: found}
+	for name, c := range map[string]struct {
+		change Change
+		theirs []Computer
+		want   Progress
+	}{
+		"since it was found":    {Change{At: found + day}, []Computer{cutOff}, NeedsUpgrade},
+		"while it was off":      {Change{At: found - 3*day}, []Computer{cutOff}, NeedsUpgrade},
+		"long before":           {Change{At: found - 8*day}, []Computer{cutOff}, Assumed},
+		"it has a receipt":      {Change{At: found, Held: true}, []Computer{cutOff}, Held},
+		"they have another too": {Change{At: found}, []Computer{cutOff, {}}, Assumed},
+	} {
+		got := s.ProgressOf(c.change, c.theirs)
+		expect.Equal(t, got, c.want, name)
+		expect.Equal(t, got.IsOverdue(c.change.At, 0, c.change.At), c.want == NeedsUpgrade, name)
+	}
+}

@@ -1,18 +1,23 @@
 package delivery
 
-import "settle.example/settle/marketplace"
+import (
+	"slices"
+
+	"settle.example/settle/marketplace"
+)
 
 // Progress is how far a change has got towards one person.
 type Progress uint8
 
 // The stages. All those after Held are awaited.
 const (
-	Assumed     Progress = iota // no receipt can be expected, as when an always-on computer passes it on
-	Held                        // by one of their computers
-	NeedsFile                   // it only travels by hand
-	InFolder                    // their computer has not acknowledged it
-	Offline                     // it has reached no computer on the network
-	Unconfirmed                 // their computer connects directly, but may have had it from a colleague's
+	Assumed      Progress = iota // no receipt can be expected, as when an always-on computer passes it on
+	Held                         // by one of their computers
+	NeedsFile                    // it only travels by hand
+	InFolder                     // their computer has not acknowledged it
+	Offline                      // it has reached no computer on the network
+	Unconfirmed                  // their computer connects directly, but may have had it from a colleague's
+	NeedsUpgrade                 // all their computers are cut off
 )
 
 // Change is one or more entries that someone needs.
@@ -28,6 +33,8 @@ func (s Standing) ProgressOf(c Change, theirs []Computer) Progress {
 	switch {
 	case c.Held:
 		return Held
+	case areCutOff(theirs, c.At):
+		return NeedsUpgrade
 	case route == Hand:
 		return NeedsFile
 	case route == Folder:
@@ -44,6 +51,14 @@ func (s Standing) ProgressOf(c Change, theirs []Computer) Progress {
 		return Unconfirmed
 	}
 	return Assumed
+}
+
+// unnoticedFor is how long a computer may have been cut off before it was turned on and found to be.
+const unnoticedFor = 7 * day
+
+// areCutOff reports whether a change at that time can reach none of someone's computers.
+func areCutOff(theirs []Computer, at marketplace.Instant) bool {
+	return len(theirs) > 0 && !slices.ContainsFunc(theirs, func(c Computer) bool { return !c.IsCutOff() || at < c.CutOff-unnoticedFor })
 }
 
 // Tracks reports whether a change at that time is worth looking up. In a connected system, few are.
@@ -95,6 +110,6 @@ func (p Progress) IsOverdue(made, due, now marketplace.Instant) bool {
 	case Unconfirmed:
 		return pressing
 	default:
-		return p == NeedsFile
+		return p == NeedsFile || p == NeedsUpgrade
 	}
 }

@@ -25,7 +25,11 @@ type Computer struct {
 	Holds    uint64              // how much of this computer's log it is known to hold
 	HasAll   bool                // that covers [Standing.Latest]
 	Ahead    bool                // its last file showed changes that this computer still lacks
+	CutOff   marketplace.Instant // when it was found to have an earlier version; zero if it has not, or has been upgraded
 }
+
+// IsCutOff reports whether the computer gets no changes until it is upgraded.
+func (c Computer) IsCutOff() bool { return !c.CutOff.IsZero() }
 
 // Standing is how this computer shares, and how far its changes have got.
 type Standing struct {
@@ -92,6 +96,11 @@ func (s Standing) HasUnconfirmed() bool {
 // It is false for one that has never sent a file here, because someone else passes changes to it.
 func (s Standing) NeedsFile(c Computer) bool {
 	return !c.HasAll && (c.Route == Hand || s.Route == Hand && (c.Route != "" || !c.Heard.IsZero()))
+}
+
+// CutOff returns the computers that get no changes until they are upgraded.
+func (s Standing) CutOff() []Computer {
+	return slices.DeleteFunc(slices.Clone(s.Others), func(c Computer) bool { return !c.IsCutOff() })
 }
 
 // IsBehind reports whether another computer is known to hold changes that this one lacks. News from a third does not help.

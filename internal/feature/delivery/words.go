@@ -191,3 +191,16 @@ func (r Route) BeforeLeaving() string {
 // FromRemoved follows the import of new changes from a computer that has been removed.
 const FromRemoved = "This file is from a computer that has been removed. Work that it had not shared before then does not " +
 	"count, so enter anything that is missing again."
+
+// FromOutdated follows the import of a transfer file from an earlier version.
+const FromOutdated = "This file is from an earlier version of Settle, which cannot open your transfer files. " +
+	"Ask the sender to install the latest version."
+
+// NeedUpgrading introduces the computers that are cut off.
+func NeedUpgrading(computers int) string {
+	return plural.Count(computers, "computer needs", "computers need") + " the latest version of Settle"
+}
+
+// UntilUpgraded follows [NeedUpgrading].
+const UntilUpgraded = "A computer with an earlier version gets no changes, so it does not show new bookings or stopped placements. " +
+	"Phone its owner about anything urgent. Their work is kept, and is shared once they install the latest version."

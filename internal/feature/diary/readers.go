@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/feature/older"
 	"settle.example/settle/marketplace"
 )
 
@@ -83,15 +82,9 @@ func (d *desk) readersOf(t *thread) []marketplace.Actor {
 	return slices.DeleteFunc(slices.Clone(d.staffAt(t.Org)), func(a marketplace.Actor) bool { return !d.isFor(a, t.Line) })
 }
 
-// reachesOwner reports whether a reminder's owner may read it, on a computer that is known to show notes.
+// reachesOwner reports whether a reminder's owner has a computer that may read it.
 func (d *desk) reachesOwner(t *thread) bool {
-	return slices.ContainsFunc(d.staffAt(t.Org), func(a marketplace.Actor) bool {
-		if a.Person != t.owner || !d.isFor(a, t.Line) {
-			return false
-		}
-		shows, err := older.Has(d.view, a.Device, older.Notes)
-		return d.found(err) && shows
-	})
+	return slices.ContainsFunc(d.staffAt(t.Org), func(a marketplace.Actor) bool { return a.Person == t.owner && d.isFor(a, t.Line) })
 }
 
 // Reader is someone who can be given a reminder.

@@ -112,6 +112,3 @@ func (c MarkNet) check(v marketplace.View) error {
 	}
 	return nil
 }
-
-// Surprises implements [Marking], so that older computers are named.
-func (MarkNet) Surprises() []string { return nil }

@@ -7,7 +7,6 @@ import (
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/feature/movedin"
 	"settle.example/settle/internal/feature/namedhelp"
-	"settle.example/settle/internal/feature/older"
 	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
@@ -108,7 +107,6 @@ type Rows struct {
 	Awaited int // the person's bookings and pairings whose guests' details have not reached this computer
 	Leavers []leaver.News
 
-	Older          older.Warning
 	WaitingMatches []WaitingMatch
 
 	Granters unreadable.Granters // who a new lead's computer is waiting for

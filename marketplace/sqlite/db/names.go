@@ -21,7 +21,6 @@ var sets = map[string]map[string]int{
 	"side":    named[marketplace.Side](),
 
 	"change":    {"open": int(marketplace.ChangeOpen), "in_effect": int(marketplace.ChangeInEffect)},
-	"feature":   {"women_guests": int(marketplace.WomenGuests)},
 	"aggregate": {"system": int(marketplace.AggregateSystem), "letter": int(marketplace.AggregateLetter)},
 	"outcome":   {"applied": int(marketplace.Applied), "waiting": int(marketplace.Waiting)},
 	"part":      {"owed": int(oplog.Owed), "expired": int(oplog.PastDate), "present": int(oplog.Present)},

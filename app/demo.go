@@ -33,6 +33,9 @@ func (f *firstRun) DemoAs(ctx context.Context, role marketplace.Roles, progress 
 	}
 	demo := f.demoDir()
 	dir := setup.DemoFolder(demo, role)
+	if role == marketplace.RoleCoordinator && sqlite.Exists(demo) && !sqlite.Exists(dir) {
+		dir = demo // in an earlier version's demo, the founder is the coordinator
+	}
 	if !sqlite.Exists(dir) {
 		if sqlite.Exists(demo) { // an earlier version made it, without this role's computer
 			if _, err := moveAside(demo, "earlier"); err != nil {

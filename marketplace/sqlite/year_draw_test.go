@@ -67,7 +67,7 @@ var notDrawn = map[string]string{
 		marketplace.FixBlocks assess.MakePledge assess.ChangePledge directory.Save directory.TakeBack directory.EraseHistory region.SetArea
 		region.AddEmployer region.ConfirmAreas region.SaveWorkplace rents.Proposal rents.Shortfall rents.CapHomesOnly`,
 	"it is about the network, or a second or forked computer, and nobody here has one": `marketplace.WithdrawInvitation
-		marketplace.ChooseInvitee marketplace.WriteAgain marketplace.PlaceNode sqlite.noteCall safety.ConfirmComputers`,
+		marketplace.ChooseInvitee marketplace.WriteAgain marketplace.PlaceNode sqlite.noteCall sqlite.versionNews safety.ConfirmComputers`,
 }
 
 var decideMethod = regexp.MustCompile(`(?m)^func \((?:\w+ )?\*?(\w+)(?:\[.*\])?\) Decide\(`)

@@ -36,7 +36,7 @@ const (
 func kinshipOf(facts marketplace.PaymentFacts, e *marketplace.Entry, org string, night marketplace.Date) kinship {
 	author := e.Fact.(*marketplace.PaymentDefaultSet).Org
 	trust := facts.OrgOn(cmp.Or(org, facts.Org), night)
-	if author == trust || author == "" || trust == "" { // another program's facts need not name a trust
+	if author == trust || author == "" || trust == "" { // empty facts name no trust
 		return employer
 	}
 	written := e.Clock.Instant().Date()

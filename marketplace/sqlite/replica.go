@@ -30,8 +30,7 @@ type Moved struct {
 }
 
 // MovedSince returns the logs that changed after a revision (all of them for -1), ordered by device, and the revision
-// to pass next time. If the store changed but no log is marked, it returns all logs: an older version, which marks
-// none, may be using the file.
+// to pass next time.
 func (s *Store) MovedSince(ctx context.Context, revision int64) (moved []Moved, now int64, err error) {
 	now = revision
 	err = s.readers.look(ctx, func(q querier) error {
@@ -39,9 +38,7 @@ func (s *Store) MovedSince(ctx context.Context, revision int64) (moved []Moved, 
 		if err != nil || m.revision == revision {
 			return err
 		}
-		if moved, err = movedAfter(ctx, q, revision); err == nil && len(moved) == 0 {
-			moved, err = movedAfter(ctx, q, -1)
-		}
+		moved, err = movedAfter(ctx, q, revision)
 		now = m.revision
 		return err
 	})

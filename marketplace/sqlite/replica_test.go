@@ -372,31 +372,3 @@ func TestMovedSinceTellsWhatMoved(t *testing.T) {
 	expect.Equal(t, m[0].Forked, true)
 	expect.Equal(t, m[0].Cut, cut)
 }
-
-// An older Settle that is still open on the file does not mark the logs that it moves.
-func TestMovedSinceSeesWhatAnOlderSettleMoved(t *testing.T) {
-	ctx, dir := context.Background(), t.TempDir()
-	s, c := found(t)
-	other := invite(t, s, c, dir, "Tom Price", "RA2", marketplace.RoleHost)
-	even(t, s, other)
-	if err := other.Close(); err != nil {
-		t.Fatal(err)
-	}
-	tamper(t, dir, `CREATE TRIGGER older AFTER UPDATE OF revision ON device BEGIN UPDATE device SET revision = OLD.revision WHERE id = NEW.id; END`)
-	other, err := sqlite.Open(ctx, dir, sqlite.Options{Now: c.Now})
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(closing(t, other))
-	_, seen, err := other.MovedSince(ctx, -1)
-	if err != nil {
-		t.Fatal(err)
-	}
-	do(t, other, marketplace.AddHome{LodgerLimit: 1, Address: "9 Mill Lane"})
-	moved, now, err := other.MovedSince(ctx, seen)
-	expect.NoError(t, err)
-	expect.Equal(t, slices.EqualFunc(moved, heads(t, other), func(m sqlite.Moved, h sqlite.Held) bool { return m.Held == h }), true)
-	again, _, err := other.MovedSince(ctx, now) // nothing changed since
-	expect.NoError(t, err)
-	expect.Len(t, again, 0)
-}

@@ -96,7 +96,7 @@ func choicesOf(r ui.Route, view string) choices {
 			c.view = viewList
 		}
 	}
-	if c.view != viewTimeline && c.view != viewForecast { // including the board of earlier versions
+	if c.view != viewTimeline && c.view != viewForecast {
 		c.view = viewList
 	}
 	c.week, _ = marketplace.ParseDate(r.Get("week")) // zero if malformed

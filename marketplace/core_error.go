@@ -6,17 +6,6 @@ import (
 	"settle.example/settle/internal/plural"
 )
 
-// Way is a suggested command that fixes a problem: a button in the window, a command line for settlectl. The command
-// may still need input from the user, such as a room.
-type Way struct {
-	Label string // on a button: "Propose the new dates"
-	Do    Command
-	Say   string // the sentence that names it in a refusal; the label where it is empty
-	Open  bool   // the command needs more input, so it gets no dry run
-
-	Replaces Range // of a change of dates: the nights that are agreed now
-}
-
 // Code says, for a program, what kind of failure an [Error] is.
 type Code string
 
@@ -46,7 +35,7 @@ type Error struct {
 	Message string
 	Field   string // the form's or file's field that it is about, if one is
 	Err     error  // the cause, for the log; never shown
-	Way     *Way   // what would be accepted instead; nil where nothing is named
+	Advice  any    // what would be accepted instead. It holds a command, so read it with [WayIn]
 }
 
 // Error returns the message for the user.

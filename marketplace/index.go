@@ -16,7 +16,6 @@ type Index interface {
 	TieIndex
 	SealedIndex
 	AccessIndex
-	ShownIndex
 
 	// Reference includes the workplaces that coordinators have added.
 	Reference() (*assets.Reference, error)
@@ -48,7 +47,7 @@ type MemberIndex interface {
 	// Keeper describes a computer that decides a room's nights.
 	Keeper(DeviceID) (KeeperRow, error)
 	// KeptOn returns the rooms and offers in use that some computers keep.
-	KeptOn(devices []DeviceID) ([]TakeKept, error)
+	KeptOn(devices []DeviceID) ([]KeptRecords, error)
 }
 
 // RoomIndex finds rooms and homes.
@@ -180,17 +179,4 @@ type AccessIndex interface {
 	FirstArrival(orgs []string) (Clock, error)
 	// Upgraded returns the latest clock that this computer had seen before it first had an access log, or zero.
 	Upgraded() (Clock, error)
-}
-
-// ShownIndex finds only what the user may see.
-type ShownIndex interface {
-	// ShownBookings returns a booking, or those of a guest or host, by first night, with their folds and steps.
-	ShownBookings(of ID) ([]BookingDetail, error)
-	// ShownPairings returns those of a guest or volunteer.
-	ShownPairings(of ID) ([]PairingRow, error)
-	ShownRooms(host ID) ([]RoomRow, error)
-	// ShownEntries returns those in effect of an arrival, room or offer, oldest first. It refuses a hidden arrival.
-	ShownEntries(record ID) ([]*Entry, error)
-	// ShownTerms returns what an organisation has stated about who pays, oldest first.
-	ShownTerms(org string) ([]*Entry, error)
 }

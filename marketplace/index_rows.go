@@ -16,6 +16,12 @@ type OpenAgreement struct {
 	Asked         Instant
 }
 
+// KeptRecords is the rooms and offers whose calendars one computer keeps.
+type KeptRecords struct {
+	Device        DeviceID
+	Rooms, Offers []ID
+}
+
 // RoomSet selects the rooms that match any of its fields.
 type RoomSet struct {
 	Hosts, Homes, IDs []ID

@@ -1,7 +1,6 @@
 package marketplace_test
 
 import (
-	"errors"
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
@@ -150,9 +149,9 @@ func TestAPlannedMoveOnlyChangesTheFirstNightForALateLanding(t *testing.T) {
 		next := m.acceptedInstead(old, nights(day(12, 21), day(1, 18)))
 		edit(t, m.lead, m.arrival, func(f *marketplace.ArrivalFacts, _ *marketplace.Personal) { f.At += c.delay })
 		_, err := m.lead.Try(marketplace.ConfirmBooking{Booking: next})
-		refusal, ok := errors.AsType[*marketplace.Error](err)
-		expect.Equal(t, ok, true, name)
-		expect.Equal(t, refusal.Way.Label, c.label, name)
-		expect.Equal(t, refusal.Way.Do.(marketplace.ProposeChange).Dates, nights(c.from, day(12, 21)), name)
+		way := marketplace.WayIn(err)
+		expect.NotEqual(t, way, nil, name)
+		expect.Equal(t, way.Label, c.label, name)
+		expect.Equal(t, way.Do.(marketplace.ProposeChange).Dates, nights(c.from, day(12, 21)), name)
 	}
 }

@@ -184,7 +184,7 @@ var bookingRefusals = refusals{
 	"suspended or its host has left": func(s *refusal) {
 		b := s.accepted()
 		s.do(s.Founder, m.MoveRoom{Room: s.room, To: m.RoomSuspended})
-		s.command = s.no(s.lead, m.ConfirmBooking{Booking: b}).err.Way.Do
+		s.command = m.WayIn(s.no(s.lead, m.ConfirmBooking{Booking: b}).err).Do
 		s.anotherRoom()
 	},
 	"undo the arrival, then try again": func(s *refusal) {
@@ -201,7 +201,7 @@ var bookingRefusals = refusals{
 	"it has expired. Request the room again": func(s *refusal) {
 		b := s.accepted()
 		s.Advance(96 * time.Hour)
-		again := s.lead.Do(s.no(s.lead, m.ConfirmBooking{Booking: b}).err.Way.Do).Began[0]
+		again := s.lead.Do(m.WayIn(s.no(s.lead, m.ConfirmBooking{Booking: b}).err).Do).Began[0]
 		s.may(s.host, m.AcceptBooking{Booking: again})
 	},
 	"Send the request first": func(s *refusal) {

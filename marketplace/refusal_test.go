@@ -42,7 +42,7 @@ func (s *refusal) no(d *markettest.Device, c m.Command) *refusal {
 		s.t.Fatalf("%T: got %v, want a refusal", c, err)
 	}
 	s.who, s.command = d, c
-	if w := s.err.Way; w != nil && !w.Open {
+	if w := m.WayIn(s.err); w != nil && !w.Open {
 		s.may(d, w.Do)
 	}
 	return s
@@ -67,8 +67,8 @@ func (s *refusal) do(d *markettest.Device, c m.Command) *refusal {
 // way does what the refusal's button does.
 func (s *refusal) way() *refusal {
 	s.t.Helper()
-	expect.NotEqual(s.t, s.err.Way, nil)
-	return s.do(s.who, s.err.Way.Do)
+	expect.NotEqual(s.t, m.WayIn(s.err), nil)
+	return s.do(s.who, m.WayIn(s.err).Do)
 }
 
 // by expects that each of these may do what was refused.

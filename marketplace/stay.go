@@ -50,7 +50,7 @@ func (c MarkArrived) Decide(v View) ([]Draft, error) {
 		return nil, errNotAsPlanned()
 	case state == StateDraft, c.On >= today && !b.promised() && m.came.IsZero():
 		undo := Way{Label: "Undo no-show", Say: "If the guest has now come, undo the no-show first.", Do: UndoDeparture{Booking: b.ID}}
-		if e := b.stateError(now).Instead(v, undo); state == StateNoShow && e.Way != nil {
+		if e := b.stateError(now).Instead(v, undo); state == StateNoShow && WayIn(e) != nil {
 			return nil, e
 		}
 		return nil, b.refuse(v, r) // a guest for tonight needs held nights

@@ -1,13 +1,37 @@
 package marketplace
 
-import "cmp"
+import (
+	"cmp"
+	"errors"
+)
+
+// Way is a suggested command that fixes a problem: a button in the window, a command line for settlectl. The command
+// may still need input from the user, such as a room.
+type Way struct {
+	Label string // on a button: "Propose the new dates"
+	Do    Command
+	Say   string // the sentence that names it in a refusal; the label where it is empty
+	Open  bool   // the command needs more input, so it gets no dry run
+
+	Replaces Range // of a change of dates: the nights that are agreed now
+}
+
+// WayIn returns what a refusal suggests instead, or nil.
+func WayIn(err error) *Way {
+	refusal, ok := errors.AsType[*Error](err)
+	if !ok {
+		return nil
+	}
+	way, _ := refusal.Advice.(*Way)
+	return way
+}
 
 // Instead adds to a refusal the first of the ways that passes a dry run. So the advice in a refusal never leads to
 // another refusal.
 func (e *Error) Instead(v View, ways ...Way) *Error {
-	if e.Offering(v, ways...).Way != nil {
-		e.Way.Say = cmp.Or(e.Way.Say, e.Way.Label+".")
-		e.Message += " " + e.Way.Say
+	if way := WayIn(e.Offering(v, ways...)); way != nil {
+		way.Say = cmp.Or(way.Say, way.Label+".")
+		e.Message += " " + way.Say
 	}
 	return e
 }
@@ -19,7 +43,7 @@ func (e *Error) Offering(v View, ways ...Way) *Error {
 	}
 	for _, w := range ways {
 		if w.passes(v) {
-			e.Way = &w
+			e.Advice = &w
 			break
 		}
 	}

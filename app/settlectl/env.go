@@ -74,8 +74,8 @@ func (e *env) fail(err error) int {
 		return exitFailed
 	}
 	e.say("%s", marketplace.Sentence(err))
-	if refused, ok := errors.AsType[*marketplace.Error](err); ok && refused.Way != nil {
-		if l := commandLine(refused.Way.Do); l != "" {
+	if way := marketplace.WayIn(err); way != nil {
+		if l := commandLine(way.Do); l != "" {
 			e.say("    %s", l)
 		}
 	}

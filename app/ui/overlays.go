@@ -86,8 +86,8 @@ func (s *Shell) Fail(err error) {
 		return
 	}
 	toast := xwidget.Toast{Kind: xwidget.BannerError, Message: sentence, Stays: true}
-	if refused, ok := errors.AsType[*marketplace.Error](err); ok && refused.Way != nil && refused.Way.Do != nil {
-		toast.Action, toast.OnAction = refused.Way.Label, func() { follow(s, *refused.Way) }
+	if way := marketplace.WayIn(err); way != nil && way.Do != nil {
+		toast.Action, toast.OnAction = way.Label, func() { follow(s, *way) }
 	}
 	forget := s.over.toasts.Add(toast)
 	if s.over.job != "" {

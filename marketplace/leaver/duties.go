@@ -106,7 +106,7 @@ func (d *desk) calendarsDue(person, successor marketplace.ID) (due []marketplace
 	if theirs := d.activeComputersOf(successor); len(theirs) > 0 {
 		to = theirs[0]
 	}
-	for _, kept := range keep[[]marketplace.TakeKept](d)(d.index.KeptOn(d.computersOf(person))) {
+	for _, kept := range keep[[]marketplace.KeptRecords](d)(d.index.KeptOn(d.computersOf(person))) {
 		for _, id := range kept.Rooms {
 			due = append(due, marketplace.TakeKeeper{Room: id, To: to})
 		}

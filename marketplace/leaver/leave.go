@@ -125,7 +125,7 @@ func (d *desk) workOf(person marketplace.ID) (*work, error) {
 			w.agreed = append(w.agreed, g)
 		}
 	}
-	for _, kept := range keep[[]marketplace.TakeKept](d)(d.index.KeptOn(d.computersOf(person))) {
+	for _, kept := range keep[[]marketplace.KeptRecords](d)(d.index.KeptOn(d.computersOf(person))) {
 		w.calendars, w.offers = w.calendars+len(kept.Rooms), w.offers+len(kept.Offers)
 	}
 	w.pledges = d.openPledgesOf(person)

@@ -117,7 +117,7 @@ func (d *desk) inherited(x departure) string {
 		return g.Lead == x.Person && d.canLead(d.me.Person, g.GuestOrg)
 	})
 	var kept int
-	for _, k := range keep[[]marketplace.TakeKept](d)(d.index.KeptOn(d.activeComputersOf(d.me.Person))) {
+	for _, k := range keep[[]marketplace.KeptRecords](d)(d.index.KeptOn(d.activeComputersOf(d.me.Person))) {
 		kept += len(k.Rooms) + len(k.Offers)
 	}
 	var said []string

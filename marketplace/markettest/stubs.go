@@ -16,7 +16,7 @@ func (Stubs) NoticesTo(m.ID) ([]*m.Entry, error)                     { return ni
 func (Stubs) Erasures(m.ID) ([]*m.Entry, error)                      { return nil, nil }
 func (Stubs) WasErased(m.Ref) (bool, error)                          { return false, nil }
 func (Stubs) UnsentRent(m.ID) (m.Date, error)                        { return 0, nil }
-func (Stubs) KeptOn([]m.DeviceID) ([]m.TakeKept, error)              { return nil, nil }
+func (Stubs) KeptOn([]m.DeviceID) ([]m.KeptRecords, error)           { return nil, nil }
 func (Stubs) RoomsIn(m.ID) ([]m.ID, error)                           { return nil, nil }
 func (Stubs) HostsIn(m.ID) ([]m.ID, error)                           { return nil, nil }
 func (Stubs) Untold(*m.Room) ([]m.UntoldNights, error)               { return nil, nil }
@@ -57,8 +57,3 @@ func (Stubs) AboutArrivals([]string) ([]m.AccessRow, error)        { return nil,
 func (Stubs) ErasedParts() ([]m.AccessRow, error)                  { return nil, errNeedsStore }
 func (Stubs) FirstArrival([]string) (m.Clock, error)               { return 0, errNeedsStore }
 func (Stubs) Upgraded() (m.Clock, error)                           { return 0, errNeedsStore }
-func (Stubs) ShownBookings(m.ID) ([]m.BookingDetail, error)        { return nil, errNeedsStore }
-func (Stubs) ShownPairings(m.ID) ([]m.PairingRow, error)           { return nil, errNeedsStore }
-func (Stubs) ShownRooms(m.ID) ([]m.RoomRow, error)                 { return nil, errNeedsStore }
-func (Stubs) ShownEntries(m.ID) ([]*m.Entry, error)                { return nil, errNeedsStore }
-func (Stubs) ShownTerms(string) ([]*m.Entry, error)                { return nil, errNeedsStore }

@@ -1,7 +1,6 @@
 package markettest
 
 import (
-	"errors"
 	"math/rand/v2"
 	"slices"
 
@@ -128,10 +127,9 @@ func (y *year) try(c *colleague, cmd marketplace.Command) bool {
 		y.noteParties(c, cmd)
 		return true
 	}
-	var e *marketplace.Error
-	if errors.As(err, &e) && e.Way != nil && !e.Way.Open {
+	if way := marketplace.WayIn(err); way != nil && !way.Open {
 		var again error
-		if c.d.look(func(v marketplace.View) { _, again = e.Way.Do.Decide(v) }); again != nil {
+		if c.d.look(func(v marketplace.View) { _, again = way.Do.Decide(v) }); again != nil {
 			y.breaks("advice", "%s was told “%s”, and that is refused: %s", c.name, marketplace.Sentence(err), marketplace.Sentence(again))
 		}
 	}

@@ -133,8 +133,8 @@ func (c RemoveComputers) Decide(v marketplace.View) ([]marketplace.Draft, error)
 		if d.me.Roles.Has(marketplace.RoleRegistrar) {
 			kept, err := d.index.KeptOn(theirs.computers)
 			d.found(err)
-			for _, takeOver := range kept {
-				all.Commands = append(all.Commands, takeOver)
+			for _, records := range kept {
+				all.Commands = append(all.Commands, marketplace.TakeKept(records))
 			}
 		}
 		return all.Decide(v)

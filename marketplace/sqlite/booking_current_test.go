@@ -1,7 +1,6 @@
 package sqlite_test
 
 import (
-	"errors"
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
@@ -124,8 +123,7 @@ func TestAPastFirstNightDoesNotGetRoundAStop(t *testing.T) {
 			}
 			k.refuses(by, m.RequestBooking{Room: room, Arrivals: []m.ID{k.guest}, Dates: k.dates}, "really lives there now")
 			_, err := by.Do(t.Context(), m.BookCurrentStay{Room: room, Arrivals: []m.ID{k.guest}, Nights: k.dates})
-			question, _ := errors.AsType[*m.Error](err)
-			k.do(by, question.Way.Do)
+			k.do(by, m.WayIn(err).Do)
 			k.wantAll("the lead's tasks", k.pages(k.lead), "needs to move")
 		})
 	}

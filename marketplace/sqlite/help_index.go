@@ -14,6 +14,11 @@ func (s *Store) WithView(ctx context.Context, read func(marketplace.View) error)
 	return s.ask(ctx, func(a *asking) error { return read(trialView{ctx, a}) })
 }
 
+// WithShown is [Store.WithView] for a reader that also lists what the user may see.
+func (s *Store) WithShown(ctx context.Context, read func(marketplace.View, marketplace.Shown) error) error {
+	return s.ask(ctx, func(a *asking) error { return read(trialView{ctx, a}, helpIndex{ctx, a}) })
+}
+
 // helpIndex implements [marketplace.Index] for queries and commands alike.
 type helpIndex trialView
 

@@ -33,7 +33,7 @@ func (x helpIndex) AgreementsOf(person marketplace.ID) ([]marketplace.OpenAgreem
 		})
 }
 
-func (x helpIndex) KeptOn(devices []marketplace.DeviceID) ([]marketplace.TakeKept, error) {
+func (x helpIndex) KeptOn(devices []marketplace.DeviceID) ([]marketplace.KeptRecords, error) {
 	if len(devices) == 0 {
 		return nil, nil
 	}

@@ -173,14 +173,14 @@ func (s *Store) KeptBy(ctx context.Context, device marketplace.DeviceID) (kept m
 		}
 		all, err := a.keptBy(ctx, []marketplace.DeviceID{device})
 		if len(all) > 0 {
-			kept = all[0]
+			kept = marketplace.TakeKept(all[0])
 		}
 		return err
 	})
 	return kept, err
 }
 
-func (a *asking) keptBy(ctx context.Context, devices []marketplace.DeviceID) (all []marketplace.TakeKept, err error) {
+func (a *asking) keptBy(ctx context.Context, devices []marketplace.DeviceID) (all []marketplace.KeptRecords, err error) {
 	const kept = `keeper IN (SELECT unhex(value) FROM json_each(?1))`
 	err = a.each(ctx, `SELECT keeper, id, 1 FROM room WHERE state <> ?2 AND `+kept+` UNION ALL SELECT keeper, id, 0 FROM offer WHERE state <> ?3 AND `+kept+` ORDER BY 1, 2`,
 		[]any{list(devices), marketplace.RoomRetired, marketplace.OfferClosed}, func(scan scanner) error {
@@ -189,7 +189,7 @@ func (a *asking) keptBy(ctx context.Context, devices []marketplace.DeviceID) (al
 			var room bool
 			err := scan(&keeper, &id, &room)
 			if len(all) == 0 || all[len(all)-1].Device != keeper {
-				all = append(all, marketplace.TakeKept{Device: keeper})
+				all = append(all, marketplace.KeptRecords{Device: keeper})
 			}
 			if k := &all[len(all)-1]; room {
 				k.Rooms = append(k.Rooms, id)

@@ -147,7 +147,7 @@ func (w *scheme) askEverything(t *testing.T, s *sqlite.Store) []answer {
 	t.Helper()
 	all, arguments := w.askWithCallbacks(t.Context(), s), w.queries(t)
 	for method, call := range reflect.ValueOf(s).Methods() {
-		if slices.Contains(notQueries, method.Name) || method.Name == "WithView" {
+		if slices.Contains(notQueries, method.Name) || method.Name == "WithView" || method.Name == "WithShown" {
 			continue
 		}
 		calls := arguments[method.Name]

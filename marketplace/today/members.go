@@ -194,7 +194,7 @@ func (r *reader) findRemovedKeepers() {
 			title: fmt.Sprintf("A removed computer belonging to %s still manages %s", r.ownerName(k.Device), strings.Join(what, " and ")),
 			detail: "New requests cannot be accepted until you select “Take over”. " +
 				"Anything already agreed is not affected. If its owner wants to use Settle again, ask whoever removed it.",
-			ways: []marketplace.Way{{Label: "Take over", Do: k}},
+			ways: []marketplace.Way{{Label: "Take over", Do: marketplace.TakeKept(k)}},
 		})
 	}
 }

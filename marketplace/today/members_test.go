@@ -15,7 +15,9 @@ func TestWhatARegistrarHearsAboutComputers(t *testing.T) {
 			h.Computer.Silent = []taskrows.Silence{{Device: h.sam.ID, Heard: at(-days, 9), Tried: morning}}
 		}
 	}
-	kept := func(h *home) { h.Members.Kept = []m.TakeKept{{Rooms: []m.ID{someID}, Offers: []m.ID{someID, otherID}}} }
+	kept := func(h *home) {
+		h.Members.Kept = []m.KeptRecords{{Rooms: []m.ID{someID}, Offers: []m.ID{someID, otherID}}}
+	}
 	checkHome(t, asMaya, homeCases{
 		{"a practice system on one computer", asIs, nothing},
 		{"the only registrar", func(h *home) { h.Computer.Connected = true }, "Add a second registrar"},

@@ -1,8 +1,6 @@
 package bookcall
 
 import (
-	"errors"
-
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/ui"
@@ -55,12 +53,12 @@ func (s *booking) begunWords(nights marketplace.Range) string {
 func BookBegun(desk ui.Desk, c marketplace.BookCurrentStay, shown []string, saved func(marketplace.Receipt), failed func(error)) {
 	desk.Try(caution.Shown(c, shown...), "The stay has been recorded.", saved, func(err error) {
 		failed(err)
-		refusal, ok := errors.AsType[*marketplace.Error](err)
-		if !ok || refusal.Way == nil {
+		way := marketplace.WayIn(err)
+		if way == nil {
 			return
 		}
-		if answered, asks := refusal.Way.Do.(marketplace.BookCurrentStay); asks {
-			question := ui.Question{Title: "Do they live there now?", Body: refusal.Message, Verb: refusal.Way.Label, Keep: "Go back"}
+		if answered, asks := way.Do.(marketplace.BookCurrentStay); asks {
+			question := ui.Question{Title: "Do they live there now?", Body: marketplace.Sentence(err), Verb: way.Label, Keep: "Go back"}
 			desk.Ask(question, func() { BookBegun(desk, answered, shown, saved, failed) })
 		}
 	})

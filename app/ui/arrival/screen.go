@@ -20,6 +20,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/correction"
+	"settle.example/settle/internal/feature/history"
 	"settle.example/settle/internal/feature/namedhelp"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/held"
@@ -33,6 +34,7 @@ import (
 type Data interface {
 	callform.Source
 	held.Source
+	history.Source
 	notice.Source
 	pickupform.Data
 	travel.Source

@@ -4,7 +4,6 @@ package correction
 import (
 	"cmp"
 	"context"
-	"errors"
 	"slices"
 	"strconv"
 
@@ -49,11 +48,11 @@ func Load(ctx context.Context, source caution.Source, c marketplace.CorrectBooki
 // LoadAssumingArrival is [Load] for a form that also asks whether the guest moved in, and so will record that first.
 func LoadAssumingArrival(ctx context.Context, source caution.Source, c marketplace.CorrectBooking, pay payment.Stay) (Preview, error) {
 	p, err := Load(ctx, source, c, pay)
-	refusal, isRefusal := errors.AsType[*marketplace.Error](err)
-	if !isRefusal || refusal.Way == nil {
+	way := marketplace.WayIn(err)
+	if way == nil {
 		return p, err
 	}
-	arrival, awaitsArrival := refusal.Way.Do.(marketplace.MarkArrived)
+	arrival, awaitsArrival := way.Do.(marketplace.MarkArrived)
 	if !awaitsArrival {
 		return p, err
 	}

@@ -45,7 +45,7 @@ func isHostsCancellation(b *marketplace.Booking, step marketplace.Step) bool {
 }
 
 func (r *reader) addBookings(of marketplace.ID, name func(*marketplace.BookingDetail) string) {
-	for _, d := range ask(r, r.index.ShownBookings, of) {
+	for _, d := range ask(r, r.shown.ShownBookings, of) {
 		about := name(&d)
 		for _, line := range Steps(&d) {
 			line.About = about
@@ -83,7 +83,7 @@ func (r *reader) addRent(d *marketplace.BookingDetail, about string) {
 
 func (r *reader) termsOf(org string) []*marketplace.Entry {
 	if _, known := r.terms[org]; !known {
-		r.terms[org] = ask(r, r.index.ShownTerms, org)
+		r.terms[org] = ask(r, r.shown.ShownTerms, org)
 	}
 	return r.terms[org]
 }

@@ -16,7 +16,7 @@ import (
 // OfGuest returns the changes to a guest's record, bookings and matches, with their notes, oldest first.
 func OfGuest(ctx context.Context, src Source, ref *assets.Reference, guest marketplace.ID) ([]Line, error) {
 	return read(ctx, src, func(r *reader) {
-		entries, arrival := ask(r, r.index.ShownEntries, guest), ask(r, r.view.Arrival, guest)
+		entries, arrival := ask(r, r.shown.ShownEntries, guest), ask(r, r.view.Arrival, guest)
 		if r.err != nil {
 			return
 		}

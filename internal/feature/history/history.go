@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/accesslog"
 )
 
 // Line is one change.
@@ -24,13 +25,15 @@ type Line struct {
 
 // Source is the store.
 type Source interface {
-	WithView(ctx context.Context, read func(marketplace.View) error) error
+	accesslog.Source
+	WithShown(ctx context.Context, read func(marketplace.View, marketplace.Shown) error) error
 }
 
 // reader gathers lines. It keeps its first failure in err.
 type reader struct {
 	view  marketplace.View
 	index marketplace.Index
+	shown marketplace.Shown
 	terms map[string][]*marketplace.Entry     // by organisation
 	rent  map[marketplace.ID]rentpaid.Amounts // by room
 	lines []Line
@@ -40,8 +43,8 @@ type reader struct {
 // read returns the gathered lines, oldest first.
 func read(ctx context.Context, src Source, gather func(*reader)) ([]Line, error) {
 	r := reader{terms: map[string][]*marketplace.Entry{}, rent: map[marketplace.ID]rentpaid.Amounts{}}
-	err := src.WithView(ctx, func(v marketplace.View) error {
-		r.view, r.index = v, v.Index()
+	err := src.WithShown(ctx, func(v marketplace.View, shown marketplace.Shown) error {
+		r.view, r.index, r.shown = v, v.Index(), shown
 		gather(&r)
 		return r.err
 	})

@@ -58,7 +58,7 @@ func (r *reader) addContact(person marketplace.ID) {
 
 func (r *reader) addListing(id marketplace.ID, name string) {
 	var rent marketplace.Pence
-	for _, e := range ask(r, r.index.ShownEntries, id) {
+	for _, e := range ask(r, r.shown.ShownEntries, id) {
 		switch f := e.Fact.(type) {
 		case *marketplace.RoomListed:
 			r.add(e, "added the room", name)
@@ -82,7 +82,7 @@ func OfRoom(ctx context.Context, src Source, room marketplace.ID) ([]Line, error
 }
 
 func (r *reader) addHosting(hostOrRoom marketplace.ID) {
-	for _, room := range ask(r, r.index.ShownRooms, hostOrRoom) {
+	for _, room := range ask(r, r.shown.ShownRooms, hostOrRoom) {
 		r.addListing(room.Room, room.Title)
 	}
 	r.addBookings(hostOrRoom, func(d *marketplace.BookingDetail) string { return "Booking for " + d.AllGuests() })

@@ -6,9 +6,9 @@ const accepted, declined = "accepted the request", "declined the request"
 
 func (r *reader) addPairings(of marketplace.ID) {
 	entries, offers := map[marketplace.ID][]*marketplace.Entry{}, map[marketplace.ID]*marketplace.Offer{}
-	for _, row := range ask(r, r.index.ShownPairings, of) {
+	for _, row := range ask(r, r.shown.ShownPairings, of) {
 		if offers[row.Offer] == nil {
-			entries[row.Offer], offers[row.Offer] = ask(r, r.index.ShownEntries, row.Offer), ask(r, r.view.Offer, row.Offer)
+			entries[row.Offer], offers[row.Offer] = ask(r, r.shown.ShownEntries, row.Offer), ask(r, r.view.Offer, row.Offer)
 		}
 		if r.err != nil {
 			return

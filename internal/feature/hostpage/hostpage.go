@@ -63,7 +63,8 @@ func Has(m *marketplace.MemberRow, reader marketplace.Roles) bool {
 
 // Read returns the page of a member, or of a room's host. Only leads and coordinators may ask.
 func Read(ctx context.Context, src Source, person marketplace.ID) (p Page, err error) {
-	if err = src.WithView(ctx, func(v marketplace.View) error { return p.read(v, person) }); err != nil {
+	err = src.WithShown(ctx, func(v marketplace.View, shown marketplace.Shown) error { return p.read(v, shown, person) })
+	if err != nil {
 		return p, err
 	}
 	if p.Rent, err = src.HostRent(ctx, p.Person); err != nil {
@@ -77,13 +78,13 @@ func Read(ctx context.Context, src Source, person marketplace.ID) (p Page, err e
 	return p, err
 }
 
-func (p *Page) read(v marketplace.View, person marketplace.ID) error {
+func (p *Page) read(v marketplace.View, shown marketplace.Shown, person marketplace.ID) error {
 	if !visibility.Planning.OpenTo(v.Actor().Roles) {
 		return visibility.Planning.Refusal()
 	}
 	if room, err := v.Room(person); err == nil && !room.Facts.OfOrganisation() {
 		if person = room.HostPerson(); person.IsZero() {
-			return cmp.Or(p.readListed(v, room), p.readHosting(v))
+			return cmp.Or(p.readListed(v, room), p.readHosting(v, shown))
 		}
 	}
 	merges, err := v.Index().Merges()
@@ -106,7 +107,7 @@ func (p *Page) read(v marketplace.View, person marketplace.ID) error {
 	if !approval.Person.IsZero() {
 		p.Approval, p.Approved = approval.Progress(), approval.State == safety.Approved
 	}
-	return cmp.Or(nameErr, stopsErr, approvalErr, p.readHosting(v))
+	return cmp.Or(nameErr, stopsErr, approvalErr, p.readHosting(v, shown))
 }
 
 // readListed takes the details that were imported with a room.
@@ -121,8 +122,8 @@ func (p *Page) readListed(v marketplace.View, room *marketplace.Room) error {
 	return cmp.Or(err, clearanceErr)
 }
 
-func (p *Page) readHosting(v marketplace.View) error {
-	rooms, roomsErr := v.Index().ShownRooms(p.Person)
+func (p *Page) readHosting(v marketplace.View, shown marketplace.Shown) error {
+	rooms, roomsErr := shown.ShownRooms(p.Person)
 	var roomIDs []marketplace.ID
 	for _, r := range rooms {
 		roomIDs = append(roomIDs, r.Room)
@@ -138,7 +139,7 @@ func (p *Page) readHosting(v marketplace.View) error {
 			})
 		}
 	}
-	bookings, err := v.Index().ShownBookings(p.Person)
+	bookings, err := shown.ShownBookings(p.Person)
 	for _, b := range bookings {
 		if b.State != marketplace.StateDraft {
 			p.Bookings = append(p.Bookings, b.BookingRow)

@@ -107,10 +107,11 @@ func (f *finder) examine(command marketplace.Command) error {
 }
 
 func (f *finder) examineRefusal(refusal *marketplace.Error) error {
-	if refusal.Way == nil {
+	way := marketplace.WayIn(refusal)
+	if way == nil {
 		return nil
 	}
-	if arrival, ok := refusal.Way.Do.(marketplace.MarkArrived); ok {
+	if arrival, ok := way.Do.(marketplace.MarkArrived); ok {
 		return f.ask(arrival.Booking, Question{effect: blocked, refusal: refusal})
 	}
 	return nil

@@ -18,6 +18,7 @@ type Source interface {
 	safety.Source
 	rentpaid.Source
 	notice.Source
+	WithShown(ctx context.Context, read func(marketplace.View, marketplace.Shown) error) error
 	BookingDetail(ctx context.Context, id marketplace.ID) (marketplace.BookingDetail, error)
 	WhoPays(ctx context.Context, booking marketplace.ID) (payment.Stay, error)
 	// Requests returns the notices of each booking, followed by its [notice.Agreement.Request].
@@ -39,8 +40,8 @@ func Host(ctx context.Context, src Source, booking marketplace.ID) (e Email, err
 	if err != nil {
 		return e, err
 	}
-	err = src.WithView(ctx, func(v marketplace.View) (err error) {
-		e, err = forHost(v, &b, pay)
+	err = src.WithShown(ctx, func(v marketplace.View, shown marketplace.Shown) (err error) {
+		e, err = forHost(v, shown, &b, pay)
 		return err
 	})
 	if err != nil {
@@ -56,7 +57,7 @@ func Host(ctx context.Context, src Source, booking marketplace.ID) (e Email, err
 	return e, nil
 }
 
-func forHost(v marketplace.View, b *marketplace.BookingDetail, pay payment.Stay) (Email, error) {
+func forHost(v marketplace.View, shown marketplace.Shown, b *marketplace.BookingDetail, pay payment.Stay) (Email, error) {
 	room, err := v.Room(b.Room)
 	if err != nil {
 		return Email{}, err
@@ -75,7 +76,7 @@ func forHost(v marketplace.View, b *marketplace.BookingDetail, pay payment.Stay)
 	if err != nil {
 		return Email{}, err
 	}
-	total, err := nightsHosted(v, cmp.Or(a.Person, room.ID))
+	total, err := nightsHosted(v, shown, cmp.Or(a.Person, room.ID))
 	text := "Thank you for giving a colleague a home."
 	if total > 0 { // a stay can be several bookings, so one booking's figures would mislead
 		text += " You have now hosted for " + plural.Of(total, "night") + " in total."
@@ -109,14 +110,13 @@ func hostConcerns(v marketplace.View, a *notice.Agreement, room *marketplace.Roo
 }
 
 // nightsHosted counts the nights slept with a host, or in a room whose host is not a member. It includes imported stays.
-func nightsHosted(v marketplace.View, host marketplace.ID) (total int, _ error) {
-	index := v.Index()
-	bookings, bookingsErr := index.ShownBookings(host)
+func nightsHosted(v marketplace.View, shown marketplace.Shown, host marketplace.ID) (total int, _ error) {
+	bookings, bookingsErr := shown.ShownBookings(host)
 	for i := range bookings {
 		nights, _ := bookings[i].Fold.SleptBy(marketplace.DateOf(v.Now()))
 		total += nights
 	}
-	rooms, roomsErr := index.ShownRooms(host)
+	rooms, roomsErr := shown.ShownRooms(host)
 	imported, err := v.Statements(marketplace.StayImported{}.Kind())
 	for _, s := range marketplace.CountedStays(v.System(), imported) {
 		inTheirRoom := slices.ContainsFunc(rooms, func(r marketplace.RoomRow) bool { return r.Room == s.Room })

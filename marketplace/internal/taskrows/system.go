@@ -69,7 +69,7 @@ type Members struct {
 	Void      []VoidEntry
 	Outsiders []Outsider
 	Callers   map[marketplace.DeviceID]*marketplace.Entry // reports of removed computers that tried to connect
-	Kept      []marketplace.TakeKept
+	Kept      []marketplace.KeptRecords
 	Erased    map[marketplace.ID]marketplace.Instant
 }
 
